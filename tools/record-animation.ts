@@ -41,7 +41,8 @@ async function recordPull(player: Locator): Promise<Buffer[]> {
   const { mouse } = player.page();
   const plug = await player.locator('[data-plug] .plug-body').first().boundingBox();
   if (!plug) exitWithError('the home page shows no plug.');
-  const [x, y] = [plug.x + plug.width / 2, plug.y + plug.height / 2];
+  const x = plug.x + plug.width / 2;
+  const y = plug.y + plug.height / 2;
   await mouse.move(x, y);
   await mouse.down();
   const frames: Buffer[] = [];

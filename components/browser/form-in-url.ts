@@ -38,7 +38,8 @@ export function followFormInUrl({ prefix, toFragment, restore }: FormInUrl): voi
       section?.scrollIntoView();
       return;
     }
-    const [fragment, id] = [toFragment(), urlFragment().slice(1)];
+    const fragment = toFragment();
+    const id = urlFragment().slice(1);
     if (fragment !== '') replaceUrlFragment(id ? fragment + SECTION_SEPARATOR + id : fragment);
   };
   followFragment(followUrl);

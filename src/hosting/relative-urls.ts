@@ -9,7 +9,8 @@ import { prependToHead, type HtmlPage } from './html-page.ts';
  */
 export function toPageRelativeUrl(page: string, target: string): string {
   const end = target.search(/[?#]|$/);
-  const [path, queryAndFragment] = [target.slice(0, end), target.slice(end)];
+  const path = target.slice(0, end);
+  const queryAndFragment = target.slice(end);
   if (path === page && queryAndFragment.startsWith('#')) return queryAndFragment;
   const from = page.split('/').slice(1, -1);
   const to = path.split('/').slice(1);

@@ -14,7 +14,8 @@ const INLET = { x: 185, y: 0 };
 function endsOf(pull: typeof SEATED) {
   const numbers = cordPath(pull, INLET).split(/[MC ]/).slice(1).map(Number);
   const { x, y, degrees } = poseOf(pull);
-  const [dx, dy] = [(numbers[0] ?? 0) - x, (numbers[1] ?? 0) - y];
+  const dx = (numbers[0] ?? 0) - x;
+  const dy = (numbers[1] ?? 0) - y;
   const tilt = Math.round((Math.atan2(dy, dx) * 180) / Math.PI - degrees);
   return { distance: Math.round(Math.hypot(dx, dy)), tilt: Math.abs(tilt), end: numbers.slice(-2) };
 }

@@ -45,7 +45,8 @@ test('a later instant is never placed to the left of an earlier one', async () =
   await fc.assert(
     fc.property(arbitraryInterval, fc.nat(), fc.nat(), ({ from, to }, first, second) => {
       const { toPercent } = linearScaleOf(from, to);
-      const [earlier, later] = [Math.min(first, second), Math.max(first, second)];
+      const earlier = Math.min(first, second);
+      const later = Math.max(first, second);
       expect(toPercent(earlier)).toBeLessThanOrEqual(toPercent(later));
     }),
   );
@@ -65,7 +66,8 @@ test('a short run is drawn to scale', () => {
 });
 
 test('a wait of hours takes at most half of the timeline, and has a break mark', () => {
-  const [failed, repaired] = [20_000, 4 * HOUR];
+  const failed = 20_000;
+  const repaired = 4 * HOUR;
   const { toPercent, breaks } = scaleOf([failed, repaired, repaired + 90_000], repaired + 100_000);
   expect(toPercent(repaired) - toPercent(failed)).toBeLessThanOrEqual(50);
   expect(breaks).toEqual([(failed + repaired) / 2]);

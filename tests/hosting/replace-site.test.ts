@@ -22,7 +22,8 @@ function newFolder(): string {
 
 test('replaceSiteWithNewBuild replaces the old site with the new build and keeps .git', () => {
   const root = newFolder();
-  const [built, site] = [join(root, 'built'), join(root, 'dist')];
+  const built = join(root, 'built');
+  const site = join(root, 'dist');
   for (const folder of [join(built, 'articles'), join(site, '.git')])
     mkdirSync(folder, { recursive: true });
   writeFileSync(join(built, 'index.html'), 'new');

@@ -9,11 +9,9 @@ import {
 import { expect, test } from 'vitest';
 import { articleFixture, seriesArticleFixture } from './support/articles.ts';
 
-const [one, two, four] = [
-  seriesArticleFixture('one', 1, '2026-11-01'),
-  seriesArticleFixture('two', 2, '2026-11-20'),
-  seriesArticleFixture('four', 4, '2026-11-10'),
-];
+const one = seriesArticleFixture('one', 1, '2026-11-01');
+const two = seriesArticleFixture('two', 2, '2026-11-20');
+const four = seriesArticleFixture('four', 4, '2026-11-10');
 const standalone = articleFixture('loose', { date: new Date('2026-11-15') });
 const articles = sortNewestFirst([one, two, four, standalone]);
 const plannedParts = ['1', '2', '3', '4'].map((title) => ({ title, description: title }));

@@ -11,7 +11,8 @@ import { endingAt } from '#presentation';
 
 const scenario = 'lcr';
 const plan = planOf(loadReferencedScenario({ scenario }));
-const [LOG_DISK, POWER] = ['log-disk-dies', 'power-fails'];
+const LOG_DISK = 'log-disk-dies';
+const POWER = 'power-fails';
 const HEADING = '<h2>Heading</h2>';
 
 const state = (run: string, id = 'first') =>

@@ -37,7 +37,8 @@ describe('pagination', () => {
 });
 
 describe('archives', () => {
-  const [scc, backup] = [tagFixture('SCC'), tagFixture('Backup')];
+  const scc = tagFixture('SCC');
+  const backup = tagFixture('Backup');
   const manyArticles = Array.from({ length: 23 }, (_, index) =>
     articleFixture(`post-${index}`, { tags: index % 2 === 0 ? [scc] : [scc, backup] }),
   );

@@ -28,11 +28,9 @@ test('a series lists all parts in order, including those without an article', ()
 });
 
 test('articles in the same part of a series are sorted by "order", not by date', () => {
-  const [first, next, last] = [
-    seriesArticleFixture('first', 2, '2026-11-22'),
-    seriesArticleFixture('next', 2, '2026-11-24', 2),
-    seriesArticleFixture('last', 2, '2026-11-23', 3),
-  ];
+  const first = seriesArticleFixture('first', 2, '2026-11-22');
+  const next = seriesArticleFixture('next', 2, '2026-11-24', 2);
+  const last = seriesArticleFixture('last', 2, '2026-11-23', 3);
   expect(slugsByPart(next, last, first)).toEqual([[1], [2, 'first', 'next', 'last'], [3]]);
 });
 

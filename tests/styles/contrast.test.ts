@@ -47,7 +47,8 @@ const shapePairs = [...surfaces, ...softBackgrounds].map(
 );
 
 function ratio(theme: Theme, foreground: string, background: string): number {
-  const [one, other] = [colours.get(foreground), colours.get(background)];
+  const one = colours.get(foreground);
+  const other = colours.get(background);
   if (!one || !other)
     throw new Error(`tokens.css has no colour --${one ? background : foreground}`);
   return contrast(one[theme], other[theme]);

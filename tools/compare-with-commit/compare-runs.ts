@@ -89,7 +89,8 @@ export async function compareRuns(
   earlierTree: string,
   randomRunCount: number,
 ): Promise<Comparison> {
-  const [current, baseline] = [await loadCheckout(projectRoot), await loadCheckout(earlierTree)];
+  const current = await loadCheckout(projectRoot);
+  const baseline = await loadCheckout(earlierTree);
   const differences: string[] = [];
   let count = 0;
   const compare = (name: string, currentScript: RunScript, previousScript: RunScript): void => {

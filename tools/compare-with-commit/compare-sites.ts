@@ -59,12 +59,14 @@ function differenceIn(name: string, baseline: Buffer, current: Buffer): string |
  * Changed scripts and styles are only counted.
  */
 export function compareSites(baselineSite: string, currentSite: string): Comparison {
-  const [baseline, current] = [readSite(baselineSite), readSite(currentSite)];
+  const baseline = readSite(baselineSite);
+  const current = readSite(currentSite);
   const names = [...new Set([...baseline.keys(), ...current.keys()])];
   const differences: string[] = [];
   let changedCodeFiles = 0;
   for (const name of names) {
-    const [before = [], after = []] = [baseline.get(name), current.get(name)];
+    const before = baseline.get(name) ?? [];
+    const after = current.get(name) ?? [];
     if (isCode(name)) {
       if (!Buffer.concat(before).equals(Buffer.concat(after))) changedCodeFiles += 1;
     } else if (before.length !== after.length)

@@ -18,7 +18,8 @@ function formatLineDiff(before: string, after: string): string {
 export function firstDifference(earlier: readonly string[], now: readonly string[]): string | null {
   const length = Math.max(earlier.length, now.length);
   for (let index = 0; index < length; index += 1) {
-    const [before = '(no line)', after = '(no line)'] = [earlier[index], now[index]];
+    const before = earlier[index] ?? '(no line)';
+    const after = now[index] ?? '(no line)';
     if (before !== after) return formatLineDiff(before, after);
   }
   return null;

@@ -17,7 +17,8 @@ const plainTextOf = ({ childNodes }: HTMLElement): string =>
 function markScene(scene: HTMLElement, figure: HTMLElement, { start, end }: Sequence): string[] {
   // Rows count from 1, and the figure has the row above its first block.
   const rowOf = (index: number): number => index + (index < start ? 1 : 2);
-  const [figureRow, endRow] = [rowOf(start) - 1, rowOf(end)];
+  const figureRow = rowOf(start) - 1;
+  const endRow = rowOf(end);
   const rows = `${figureRow}-${endRow}`;
   scene.setAttribute('data-pinned', rows);
   // A player's caption is in its More menu.

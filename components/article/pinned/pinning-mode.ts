@@ -18,7 +18,8 @@ export function followWindowSize(singleColumn: string): void {
       return root.removeAttribute('data-pinning');
     }
     const rem = Number.parseFloat(getComputedStyle(root).fontSize);
-    const [width, height] = [root.clientWidth / rem, root.clientHeight / rem];
+    const width = root.clientWidth / rem;
+    const height = root.clientHeight / rem;
     const mayBeToolbars = Math.abs(height - lastHeight) * rem <= MAX_TOOLBARS_PX;
     const mayBeKeyboard = document.activeElement?.matches(':read-write');
     if (width === lastWidth && (mayBeToolbars || mayBeKeyboard)) return;

@@ -39,7 +39,8 @@ export class PageViews {
 
   /** Shows the view that the URL and the input call for. */
   update(hasInput: boolean): void {
-    const [previous, chosen] = [this.#chosen, symptomInUrl()];
+    const previous = this.#chosen;
+    const chosen = symptomInUrl();
     if (!chosen) this.#listView = hasInput && !isGroupsUrl() ? 'results' : 'groups';
     this.#view.dataset['view'] = chosen ? 'answer' : this.#listView;
     // Empty results stay in the page, so that a screen reader announces the first ones.

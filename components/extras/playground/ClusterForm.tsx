@@ -69,7 +69,8 @@ export function ReplicaField({ cluster, onChange, nodes, ...field }: NodeFieldPr
 /** Describes a cluster with a few choices. */
 export function ClusterForm(props: ClusterFormProps): VNode {
   const { cluster, onChange } = props;
-  const [firstSiteNodes, secondSiteNodes] = [nodesIn(cluster, 'first'), nodesIn(cluster, 'second')];
+  const firstSiteNodes = nodesIn(cluster, 'first');
+  const secondSiteNodes = nodesIn(cluster, 'second');
   const witnesses = WITNESS_CHOICE_IDS.filter((id) => id !== 'second' || hasTwoSites(cluster));
   return (
     <div class="fields">

@@ -18,7 +18,8 @@ const correctAnswerOf = (question: HTMLElement): HTMLElement | undefined =>
 function markAnswers(question: HTMLElement, guess: HTMLElement): void {
   const correctAnswer = question.dataset['revealed'] && correctAnswerOf(question);
   for (const button of answersOf(question)) {
-    const [isGuess, isCorrect] = [button === guess, button === correctAnswer];
+    const isGuess = button === guess;
+    const isCorrect = button === correctAnswer;
     button.ariaPressed = String(isGuess);
     button.toggleAttribute('data-correct', isCorrect);
     if (isGuess) button.dataset['verdict'] = isCorrect ? 'Correct guess' : 'Your guess';

@@ -61,8 +61,10 @@ export function boxOf(
 
 /** Returns the path of a wire. Its end is hidden behind the second box. */
 export function wireBetween({ direction }: OutcomeLayout, from: Box, to: Box): string {
-  const [right, bottom] = [from.x + from.width, from.y + from.height];
-  const [endX, endY] = [to.x + to.width / 2, to.y + to.height / 2];
+  const right = from.x + from.width;
+  const bottom = from.y + from.height;
+  const endX = to.x + to.width / 2;
+  const endY = to.y + to.height / 2;
   return direction === 'column'
     ? `M${from.x + from.width / 2} ${bottom}V${(bottom + to.y) / 2}H${endX}V${endY}`
     : `M${right} ${from.y + from.height / 2}H${(right + to.x) / 2}V${endY}H${endX}`;
@@ -77,7 +79,8 @@ export const centreOf = ({ x, y, width, height }: Box): Point => ({
 
 /** Returns the middle of the visible part of a wire. */
 export function middleOfWire({ direction }: OutcomeLayout, from: Box, to: Box): Point {
-  const [start, end] = [centreOf(from), centreOf(to)];
+  const start = centreOf(from);
+  const end = centreOf(to);
   return direction === 'column'
     ? { x: (start.x + end.x) / 2, y: (from.y + from.height + to.y) / 2 }
     : { x: (from.x + from.width + to.x) / 2, y: (start.y + end.y) / 2 };

@@ -88,7 +88,8 @@ function OutcomeRow({ zones, max, seconds, outcome }: OutcomeRowProps): VNode {
       <svg class="plot outcome-row" height="38">
         {zones.map((zone, index) => {
           const [earliest, latest] = index === 0 ? [0, 0] : zone.startRange;
-          const [uncertainFrom, from] = [positionOf(earliest, max), positionOf(latest, max)];
+          const uncertainFrom = positionOf(earliest, max);
+          const from = positionOf(latest, max);
           const to = positionOf(zones[index + 1]?.startRange[0] ?? Infinity, max);
           const display = displayOf(zone);
           return (

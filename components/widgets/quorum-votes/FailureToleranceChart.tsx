@@ -11,8 +11,10 @@ import { NODE_COUNTS } from './quorum-controller.ts';
 
 const withArticle = (noun: string): string => `${/^[aeiou]/.test(noun) ? 'an' : 'a'} ${noun}`;
 
-/** The heights in pixels of one bar segment (one tolerated failure) and of the whole chart. */
-const [STEP, HEIGHT] = [8, 56];
+/** The height in pixels of one bar segment (one tolerated failure). */
+const STEP = 8;
+/** The height in pixels of the whole chart. */
+const HEIGHT = 56;
 
 interface FailureToleranceChartProps {
   readonly nodeCount: number;

@@ -205,10 +205,8 @@ export function QuorumDiagram(props: QuorumDiagramProps): VNode {
   );
   const routesIn = (arrangement: Arrangement) =>
     routed.flatMap((id) => {
-      const [from, to] = [
-        clientTapOf(arrangement, entrySiteOf(map, id)),
-        arrangement.connectionPoints.get(id),
-      ];
+      const from = clientTapOf(arrangement, entrySiteOf(map, id));
+      const to = arrangement.connectionPoints.get(id);
       return to ? [routeBetween(arrangement, from, to)] : [];
     });
   return (

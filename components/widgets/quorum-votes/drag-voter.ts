@@ -35,7 +35,8 @@ export function startDrag(
     dragged.style.transform = '';
   };
   const move = (event: PointerEvent): void => {
-    const [x, y] = [event.clientX - start.clientX, event.clientY - start.clientY];
+    const x = event.clientX - start.clientX;
+    const y = event.clientY - start.clientY;
     if (!('dragging' in dragged.dataset) && Math.hypot(x, y) < DRAG_THRESHOLD_PX) return;
     dragged.dataset['dragging'] = '';
     dragged.style.transform = `translate(${x}px, ${y}px)`;

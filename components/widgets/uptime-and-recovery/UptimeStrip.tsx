@@ -62,7 +62,8 @@ function Nines({ nines, unavailability }: UptimeYear): VNode {
   return (
     <svg class="plot nine-tiles" height="112">
       {ALLOWED_DOWNTIMES.map((downtime, index) => {
-        const [from, width] = [(index + 0.08) / TARGET_NINES, 0.84 / TARGET_NINES];
+        const from = (index + 0.08) / TARGET_NINES;
+        const width = 0.84 / TARGET_NINES;
         const progress = index === reached ? nines - reached : 0;
         return (
           <g key={index} class="nine" data-reached={index < reached}>

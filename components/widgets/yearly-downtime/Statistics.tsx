@@ -44,7 +44,8 @@ function positionAbove(column: number): LabelPosition {
 
 /** The average's line passes through the typical year's row, so that label stays to one side of it. */
 function typicalLabelPosition({ medianMs, averageMs }: ClusterPlotData): LabelPosition {
-  const [typical, average] = [columnPositionOf(medianMs), columnPositionOf(averageMs)];
+  const typical = columnPositionOf(medianMs);
+  const average = columnPositionOf(averageMs);
   if (Math.abs(average - typical) > LABEL_MARGIN) return positionAbove(typical);
   return { x: xOf((typical + average) / 2), dx: '-0.2em', 'text-anchor': 'end' };
 }

@@ -29,7 +29,8 @@ export function stepIntervalWarnings(
       time: timed.at - first.at,
       text: withAuthorNames(plan, formatAction(timed.action)),
     }));
-  const [start, end] = [timeOf(from ?? at), timeOf(at)];
+  const start = timeOf(from ?? at);
+  const end = timeOf(at);
   const shown = actions.filter(({ time }) => time >= start && time <= end);
   if (from && shown.length === 0) {
     const times = actions.map(({ time, text }) => `from="${formatTime(time)}" (${text})`);

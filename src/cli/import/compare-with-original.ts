@@ -110,10 +110,8 @@ export function findWordsLostInConversion(
   firstLine = 1,
 ): MissingWords[] {
   // In Markdown, `\<` is a literal "<" and does not start a tag.
-  const [sourceWords, convertedWords] = [
-    wordsOf(source, firstLine),
-    wordsOf(converted.replaceAll('\\<', ' ')),
-  ];
+  const sourceWords = wordsOf(source, firstLine);
+  const convertedWords = wordsOf(converted.replaceAll('\\<', ' '));
   const missingCounts = new Map<string, number>();
   for (const { word } of sourceWords) missingCounts.set(word, (missingCounts.get(word) ?? 0) + 1);
   for (const { word } of convertedWords)

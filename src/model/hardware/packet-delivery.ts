@@ -50,7 +50,8 @@ const siteOf = ({ siteOf: sites }: Plan, endpoint: Endpoint): number | undefined
 
 /** True if traffic crosses the link between two sites. Site -1 (a third location) bypasses it. */
 function crossesLink(plan: Plan, from: Endpoint, to: Endpoint): boolean {
-  const [fromSite, toSite] = [siteOf(plan, from), siteOf(plan, to)];
+  const fromSite = siteOf(plan, from);
+  const toSite = siteOf(plan, to);
   const bypassesLink = toSite === undefined || toSite === -1 || fromSite === toSite;
   return plan.siteOf.length > 0 && !bypassesLink;
 }

@@ -141,7 +141,8 @@ const checkRetryPeriod: ResourceCheck = ({ file, resource, path }) => {
   const retry = resource['retry-period'] ?? values.retryPeriodOnFailure;
   const restart = resource['restart-period'] ?? values.restartPeriod;
   if (isValidRetryPeriod(retry, restart)) return [];
-  const [restartText, retryText] = [formatDuration(restart), formatDuration(retry)] as const;
+  const restartText = formatDuration(restart);
+  const retryText = formatDuration(retry);
   if (resource['retry-period'] !== undefined) {
     const message = `the retry period (${retryText}) is shorter than the restart period (${restartText}); increase the retry period, or set it to ${RETRY_DISABLED}ms to turn off retries`;
     return invalidValueProblem([...path, 'retry-period'], message);

@@ -39,7 +39,8 @@ function areConfusable(a: string, b: string, length: number): boolean {
     const row = KEYBOARD_ROWS.findIndex((keys) => keys.includes(letter));
     return [row, (KEYBOARD_ROWS[row]?.indexOf(letter) ?? 0) + row / 2];
   };
-  const [[row, column], [otherRow, otherColumn]] = [keyPosition(a), keyPosition(b)];
+  const [row, column] = keyPosition(a);
+  const [otherRow, otherColumn] = keyPosition(b);
   if (length >= LONG_WORD_LENGTH && /^[aeiou]{2}$/.test(a + b)) return true;
   return Math.abs(row - otherRow) <= 1 && Math.abs(column - otherColumn) <= 1;
 }

@@ -64,7 +64,8 @@ function percentError(percent: number): string | null {
 /** The error message for a field, or null if its value is valid. */
 export function fieldError(entry: ComponentFormValues, field: ReliabilityField): string | null {
   if (field === 'percent') return percentError(toPercent(entry.percent));
-  const [name, text] = [field.toUpperCase(), entry[field].trim()];
+  const name = field.toUpperCase();
+  const text = entry[field].trim();
   if (!DECIMAL.test(text)) return `Enter the ${name} as a number of hours, such as 1000 or 0.5.`;
   const hours = toHours(text);
   if (hours >= MIN_HOURS && hours <= MAX_HOURS) return null;

@@ -30,7 +30,8 @@ const RANDOM_RANGE = 2 ** 32;
 /** Draws the number of events in one year from a Poisson distribution with mean `perYear`. */
 function poissonCount(perYear: number, seed: number, stream: string): number {
   // Sum the series for e^perYear, because JavaScript engines differ in the last digit of Math.exp.
-  let [term, series] = [1, 1];
+  let term = 1;
+  let series = 1;
   for (let k = 1; term > series * 1e-17; k += 1) series += term *= perYear / k;
   let remaining = ((seededRandom(seed, stream, 0) + 0.5) / RANDOM_RANGE) * series;
   let count = 0;

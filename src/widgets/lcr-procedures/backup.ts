@@ -20,7 +20,8 @@ export function passiveCopyBackupOf({ nodes, disks, copies }: Scenario): Passive
         )
         .map(({ letter, holds }) => `${letter} ${capitalised(holds)}`),
     );
-  const [active, passive] = [labelsOf(false), labelsOf(true)];
+  const active = labelsOf(false);
+  const passive = labelsOf(true);
   const description = `The backup reads the disks of the passive copy (${describeList(passive)}). The disks of the active copy (${describeList(active)}) serve users.`;
   return { server: nodes[0]?.id ?? '', active, passive, description };
 }

@@ -23,8 +23,10 @@ const ACTIVATION = ['60m fail E', '61m activate-copy SG1', '80m repair E', '81m 
 const MAINTENANCE = ['120m suspend-copy SG1', '121m resume-copy SG1'];
 const RESEED = ['130m suspend-copy SG1', '131m seed-copy SG1'];
 
-/** The IDs of the disks that start as F and M. */
-const [DISK_F, DISK_M] = ['E-copy', 'L-copy'];
+/** The ID of the disk that starts as F. */
+const DISK_F = 'E-copy';
+/** The ID of the disk that starts as M. */
+const DISK_M = 'L-copy';
 
 /** By this time after the copy queue empties, the last log has been replayed. */
 const SETTLING_TIME = 5 * SECOND;

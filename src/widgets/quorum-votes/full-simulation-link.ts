@@ -38,10 +38,8 @@ function actionsFor(before: QuorumState, quorumAction: QuorumAction): readonly s
     );
     return forced ? [`force-quorum+${forced.servers.map(({ id }) => id).join('+')}`] : [];
   }
-  const [oldCluster, newCluster] = [
-    before.cluster,
-    applyQuorumAction(before, quorumAction).cluster,
-  ];
+  const oldCluster = before.cluster;
+  const newCluster = applyQuorumAction(before, quorumAction).cluster;
   return [
     ...newCluster.servers
       .filter(({ isOn }, index) => isOn !== oldCluster.servers[index]?.isOn)

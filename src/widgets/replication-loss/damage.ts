@@ -44,7 +44,8 @@ function accidentOf(id: Accident['id'], run: NarratedRun, replayedAt: Instant): 
   const { start } = run.plan.scenario;
   const stateAt = (at: Instant): DamageState => {
     const [active, passive] = copiesAt(run, at);
-    const [isActiveDamaged, isPassiveDamaged] = [isDamaged(active), isDamaged(passive)];
+    const isActiveDamaged = isDamaged(active);
+    const isPassiveDamaged = isDamaged(passive);
     const isLogged = active.logs.some(({ deletions }) => deletions > 0);
     let verdict: FigureVerdict = { tone: 'online', text: 'Both copies are intact' };
     if (isPassiveDamaged) verdict = { tone: 'failed', text: WORDING[id].both };

@@ -37,7 +37,8 @@ export function messagesFrom(
   kind: LinkTraffic,
   isLinked: boolean,
 ): NodeTraffic['messages'] {
-  const [sender, receiver] = [nodes[node], nodes[node === 'first' ? 'second' : 'first']];
+  const sender = nodes[node];
+  const receiver = nodes[node === 'first' ? 'second' : 'first'];
   const sends: Readonly<Record<LinkTraffic, boolean>> = {
     advertisements: holdsAddress(sender),
     heartbeats: isRunning(sender),

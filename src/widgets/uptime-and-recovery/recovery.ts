@@ -98,8 +98,10 @@ export function incidentOf(results: RecoveryResults, settings: RecoverySettings)
   const result = results[design][(age - BACKUP_AGES.min) / BACKUP_AGES.step];
   if (!result) throw new RangeError(`there is no result for a backup that is ${age} hours old`);
   const [downtimeSeconds, lossSeconds, messagesLost, changesLost] = result;
-  const [downtime, loss] = [downtimeSeconds / 3_600, lossSeconds / 3_600];
-  const [meetsRpo, meetsRto] = [loss <= rpo, downtime <= rto];
+  const downtime = downtimeSeconds / 3_600;
+  const loss = lossSeconds / 3_600;
+  const meetsRpo = loss <= rpo;
+  const meetsRto = downtime <= rto;
   const lostItems = describeLostItems(result);
   const mainLoss =
     messagesLost > 0 ? count(messagesLost, 'message') : count(changesLost ?? 0, 'mailbox change');

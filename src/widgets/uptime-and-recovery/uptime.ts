@@ -62,7 +62,8 @@ export function uptimeYearOf({ mtbf = 90 * 24, mttr = 8 }: UptimeSettings): Upti
     const start = mtbf / 2 + index * cycle;
     return { from: start / HOURS_PER_YEAR, to: Math.min(1, (start + mttr) / HOURS_PER_YEAR) };
   });
-  const [up, down] = [formatMeanTime(mtbf), formatMeanTime(mttr)];
+  const up = formatMeanTime(mtbf);
+  const down = formatMeanTime(mttr);
   const availability = formatRoundedAvailability(unavailability);
   return {
     mtbf,

@@ -35,7 +35,8 @@ export function buildDowntimeQuiz({
   medianMs,
 }: Pick<AvailabilityStats, 'minutesAYear' | 'medianMs'>): Quiz {
   const averageMs = Math.round(minutesAYear * MINUTE);
-  const [correct, typical] = [closestTo(averageMs), closestTo(medianMs)];
+  const correct = closestTo(averageMs);
+  const typical = closestTo(medianMs);
   const feedbackFor = (label: string): string => {
     if (label === correct) return 'Correct.';
     return label === typical

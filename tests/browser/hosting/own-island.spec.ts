@@ -99,7 +99,8 @@ test('An author’s additions work under a base path @desktop', async ({
     await page.goto('articles/short/');
     const edgesOf = (selector: string) =>
       page.locator(selector).evaluate((element) => element.getBoundingClientRect().toJSON());
-    const [stage, table] = [await edgesOf('.scene-figure'), await edgesOf('.with-stage ~ .wide')];
+    const stage = await edgesOf('.scene-figure');
+    const table = await edgesOf('.with-stage ~ .wide');
     expect(Math.round(table.top - stage.bottom)).toBeGreaterThanOrEqual(0);
   });
 

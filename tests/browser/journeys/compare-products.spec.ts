@@ -93,7 +93,8 @@ test.describe('without JavaScript', () => {
       await page.getByRole('checkbox', { name }).check();
     await expect(answers).toHaveCount(3);
     await expect(answers.last().locator('.answer-details')).toBeVisible();
-    const [first, last] = [await answers.first().boundingBox(), await answers.last().boundingBox()];
+    const first = await answers.first().boundingBox();
+    const last = await answers.last().boundingBox();
     expect(last?.y).toBe(first?.y);
   });
 });

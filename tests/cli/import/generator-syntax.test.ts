@@ -143,7 +143,8 @@ test('FTP links and links with an upper-case scheme are kept', () => {
 });
 
 test('HTML links to a missing post are removed and reported, and other HTML links are kept', () => {
-  const [broken, phone] = ['<a href="gone.md">a</a>', '<a href="tel:123">b</a>'];
+  const broken = '<a href="gone.md">a</a>';
+  const phone = '<a href="tel:123">b</a>';
   const { read, report, problems } = importFixture({
     'one.md': post(`See ${broken}.\n\n<div>${broken}\n  ${phone} ${broken}</div>`),
   });

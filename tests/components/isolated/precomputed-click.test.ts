@@ -8,7 +8,8 @@ vi.mock('#presentation', { spy: true });
 vi.mock('#components/browser/when-idle.ts', () => ({ whenIdle: (task: () => void) => task() }));
 
 test('the first action reuses its precomputed episode, even if its link has a time limit', () => {
-  const [action, until] = ['power-off NODE1', 120_000];
+  const action = 'power-off NODE1';
+  const until = 120_000;
   document.body.innerHTML = `<a data-figure-id="test" data-do="${action}" data-until="${until}"></a>`;
   replaceLinksWithButtons('test');
   const simulation = createTestSimulation();

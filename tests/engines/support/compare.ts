@@ -13,10 +13,8 @@ function firstDifference(nodeTrace: string, engineTrace: string): string {
   const { occurrences: engineEvents } = JSON.parse(engineTrace) as Trace;
   const longest = Math.max(nodeEvents.length, engineEvents.length);
   for (let index = 0; index < longest; index += 1) {
-    const [nodeEvent, engineEvent] = [
-      JSON.stringify(nodeEvents[index]),
-      JSON.stringify(engineEvents[index]),
-    ];
+    const nodeEvent = JSON.stringify(nodeEvents[index]);
+    const engineEvent = JSON.stringify(engineEvents[index]);
     if (nodeEvent !== engineEvent) return `event ${index} is ${engineEvent}, in Node ${nodeEvent}`;
   }
   return 'the events match, but the refusals or the steady-state time differ';
@@ -34,7 +32,8 @@ export function describeTraceDifferences(
   if (nodeTraces.length !== engineTraces.length)
     return [`${engineTraces.length} runs instead of ${nodeTraces.length}`];
   return names.flatMap((name, index) => {
-    const [nodeTrace = '', engineTrace = ''] = [nodeTraces[index], engineTraces[index]];
+    const nodeTrace = nodeTraces[index] ?? '';
+    const engineTrace = engineTraces[index] ?? '';
     if (hashTrace(nodeTrace) === hashTrace(engineTrace)) return [];
     return [`${name}: ${firstDifference(nodeTrace, engineTrace)}`];
   });

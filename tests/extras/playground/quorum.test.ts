@@ -26,7 +26,8 @@ const CELLS = { 'no-outage': 'Yes', recovers: 'Yes', 'may-stay-down': '50/50', '
 /** Simulates the table's three columns, with the given nodes failing. */
 function simulatedRow(code: string, first: string, second: string): readonly string[] {
   const simulator = new FailureSimulator(clusterOf(code), DEFAULTS);
-  const [firstFailure, secondFailure] = [`power-off ${first}`, `power-off ${second}`];
+  const firstFailure = `power-off ${first}`;
+  const secondFailure = `power-off ${second}`;
   const steps: readonly Pick<Failure, 'earlierAction' | 'actions'>[] = [
     { actions: [firstFailure] },
     { earlierAction: firstFailure, actions: [secondFailure] },

@@ -20,7 +20,8 @@ test('a second build in another time zone and without a cache is byte-identical'
     env: { ...process.env, TZ: 'Pacific/Auckland', LC_ALL: 'C', NODE_ENV: 'production' },
   });
   expect(status, stdout + stderr).toBe(0);
-  const [firstFiles, secondFiles] = [readSiteFiles(dist), readSiteFiles(secondBuildFolder)];
+  const firstFiles = readSiteFiles(dist);
+  const secondFiles = readSiteFiles(secondBuildFolder);
   expect(secondFiles.map(({ path }) => path)).toEqual(firstFiles.map(({ path }) => path));
   const different = secondFiles.filter(
     ({ bytes }, index) => !firstFiles[index]?.bytes.equals(bytes),

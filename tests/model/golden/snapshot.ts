@@ -62,10 +62,8 @@ function formatEvents({ occurrences }: TestRun): string[] {
     const { kind, subject } = event;
     const line = formatEventLine(event, occurrences);
     const subjectStart = line.indexOf(` ${kind} `) + kind.length + 2;
-    const [before, after] = [
-      line.slice(0, subjectStart),
-      line.slice(subjectStart + subject.length),
-    ];
+    const before = line.slice(0, subjectStart);
+    const after = line.slice(subjectStart + subject.length);
     const last = lines.at(-1);
     if (last?.before === before && last.after === after) last.subjects.push(subject);
     else lines.push({ before, subjects: [subject], after });

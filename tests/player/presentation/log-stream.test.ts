@@ -53,7 +53,8 @@ test('a mailbox deletion reaches the standby database after the 24-hour lag', ()
 
 test('suspending the copy stops the log stream, and logs accumulate on the source', () => {
   const { logStreamAt } = run('1h purge-mailbox SG1', '6h suspend-copy SG1', '40h resume-copy SG1');
-  const [first, later] = [logStreamAt('7h'), logStreamAt('39h')];
+  const first = logStreamAt('7h');
+  const later = logStreamAt('39h');
   expect(first).toMatchObject({ state: 'stopped', link: 'stopped', uncopiedLogs: 240 });
   expect(later.batches).toEqual(first.batches);
   expect(later.purges).toEqual(first.purges);
@@ -102,7 +103,8 @@ test('an activated standby replays its queued logs and then hosts the mailboxes'
 test('an activated standby names the data that it lost, if any', () => {
   const activate = (flag: string) =>
     run('3607s fail E', `2h activate-copy SG1${flag}`).logStreamAt('4h');
-  const [forced, lossless] = [activate(' force'), activate('')];
+  const forced = activate(' force');
+  const lossless = activate('');
   expect(forced.caption).toMatch(/^Lost during activation: \d messages? and 1 other change$/);
   expect(forced.sides[1].database.statusText).toBe('mounted');
   expect(lossless.caption).toBe('STANDBY has the only copy of the database');

@@ -215,7 +215,8 @@ test('opening a run that has a changed parameter but no actions applies the para
 });
 
 test('precomputing a run does not change its result', () => {
-  const [plain, precomputed] = [createTestSimulation(), createTestSimulation()];
+  const plain = createTestSimulation();
+  const precomputed = createTestSimulation();
   precomputed.precompute(undefined, (task) => task());
   precomputed.precompute({ action: 'power-off NODE1' }, (task) => task());
   for (const simulation of [plain, precomputed]) simulation.act('power-off NODE1');

@@ -9,7 +9,8 @@ const PAGE_INTERFACE = 'components/article/index.ts';
 const folderOf = (path: string): string | undefined => /^components\/([^/]+)\//.exec(path)?.[1];
 
 function importProblem(path: string, target: string): string | undefined {
-  const [from, to] = [folderOf(path), folderOf(target)];
+  const from = folderOf(path);
+  const to = folderOf(target);
   if (!from || !to || from === to) return undefined;
   const allowed = BASE_FOLDERS.slice(0, BASE_FOLDERS.indexOf(from));
   if (BASE_FOLDERS.includes(from) && !allowed.includes(to))

@@ -62,7 +62,8 @@ function downtimeMinutesIn(
       down.splice(down.indexOf(node), 1);
     }
   }
-  let [minutes, lostAt] = [0, YEAR];
+  let minutes = 0;
+  let lostAt = YEAR;
   for (const { at, isOnline } of [...tracker.changes, { at: YEAR, isOnline: true }]) {
     if (!isOnline) lostAt = at;
     else if (at - lostAt > minOutageMs) minutes += (Math.min(at, YEAR) - lostAt) / MINUTE;

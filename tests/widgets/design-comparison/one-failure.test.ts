@@ -53,7 +53,8 @@ test.each(comparisons)(
   'the lesson of $id names the designs that recover sooner',
   ({ lesson, outcomes }) => {
     const [whatHelps = ''] = lesson.split('.');
-    const [server, copy] = [/server|cluster/.test(whatHelps), whatHelps.includes('copy')];
+    const server = /server|cluster/.test(whatHelps);
+    const copy = whatHelps.includes('copy');
     const [standalone = 0, ...others] = outcomes.map(downtimeOf);
     expect(others.map((ms) => ms < standalone / 2)).toEqual([copy, server, true]);
   },

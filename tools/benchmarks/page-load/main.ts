@@ -80,7 +80,8 @@ function printComparison<Name extends string>(
   for (const [name, label, unit] of metrics) {
     const currentValues = current.map((results) => results[name]);
     const baselineValues = baseline.map((results) => results[name]);
-    const [now, before] = [medianOf(currentValues), medianOf(baselineValues)];
+    const now = medianOf(currentValues);
+    const before = medianOf(baselineValues);
     const ratio = before > 0 ? `${Math.round((100 * now) / before)}% of` : 'against';
     const comparison = `${ratio} ${formatValue(before)} ${rangeOf(baselineValues)}`;
     printMeasurement(label, now, `${unit} ${rangeOf(currentValues)}`, comparison);

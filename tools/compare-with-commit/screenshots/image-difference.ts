@@ -13,7 +13,8 @@ interface ImageDifference {
 /** Compares two PNG files. Returns null if they differ in nothing but anti-aliasing. */
 export function imageDifference(baseline: Buffer, current: Buffer): ImageDifference | null {
   if (baseline.equals(current)) return null;
-  const [before, after] = [PNG.sync.read(baseline), PNG.sync.read(current)];
+  const before = PNG.sync.read(baseline);
+  const after = PNG.sync.read(current);
   const { width, height } = before;
   if (width !== after.width || height !== after.height)
     return { description: `was ${width}×${height}, is ${after.width}×${after.height}` };

@@ -73,7 +73,8 @@ export function usePlugDrag(isInSocket: boolean, direction: 1 | -1): PlugDrag {
     if (held?.pointerId !== event.pointerId) return;
     // The plug's definition must not open again during the drag.
     event.stopPropagation();
-    const [dx, dy] = [event.clientX - held.press.x, event.clientY - held.press.y];
+    const dx = event.clientX - held.press.x;
+    const dy = event.clientY - held.press.y;
     wasDragged.current ||= Math.hypot(dx, dy) > CLICK_SLOP_PX;
     const next = withinReach({
       x: held.pull.x + (direction * dx) / held.unitPx,

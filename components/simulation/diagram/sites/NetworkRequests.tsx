@@ -78,7 +78,8 @@ export function NetworkRequests({ frame, arrangement, routes }: NetworkRequestsP
           )
         );
       }
-      const [across, down] = [next[0] - column, next[1] - row];
+      const across = next[0] - column;
+      const down = next[1] - row;
       return (
         across + down !== 0 && (
           <Leg key={key} {...{ column, row, across, down }} isFailing={failsAt !== null} />

@@ -68,7 +68,8 @@ const trunkOf = ({ columns: [first = 1] }: Arrangement, site: number): number =>
 /** Returns the corners of the way along the network from one point to another. */
 export function routeBetween(arrangement: Arrangement, from: Tap, to: Tap): readonly Point[] {
   const crossingRow = from.site === to.site ? to.row : 0;
-  const [leaves, arrives] = [trunkOf(arrangement, from.site), trunkOf(arrangement, to.site)];
+  const leaves = trunkOf(arrangement, from.site);
+  const arrives = trunkOf(arrangement, to.site);
   const corners: readonly Point[] = [
     [leaves, from.row],
     [leaves, crossingRow],

@@ -24,7 +24,8 @@ export function WitnessLockTimeline({
     <svg class="witness-line" aria-hidden="true">
       {intervals.map(({ statusText, tone, from }, index) => {
         const to = Math.min(intervals[index + 1]?.from ?? until, until);
-        const [left, right] = [scale.toPercent(from), scale.toPercent(to)];
+        const left = scale.toPercent(from);
+        const right = scale.toPercent(to);
         if (to <= scale.from || right <= left) return null;
         const labels = [`Witness ${statusText}`, statusText];
         return (

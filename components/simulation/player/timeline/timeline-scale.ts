@@ -35,7 +35,8 @@ export function piecewiseScale(stops: Stops, ticks: readonly Instant[] = []): Ti
       1,
       stops.findIndex((stop) => stop[side] >= value),
     );
-    const [start, end] = [stops[next - 1] ?? stops[0], stops[next] ?? stops[0]];
+    const start = stops[next - 1] ?? stops[0];
+    const end = stops[next] ?? stops[0];
     const span = end[side] - start[side];
     const fraction = span > 0 ? (value - start[side]) / span : 0;
     const otherSide = side === 0 ? 1 : 0;

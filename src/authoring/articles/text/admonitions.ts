@@ -76,7 +76,8 @@ class NoteConverter {
     this.#lineNumber += 1;
     const closedNote = nextText === undefined ? undefined : this.#closeIndentedNotes(nextText);
     const separator = this.#toBlockquoteLine('');
-    const [depth, wasCode] = [this.#openNotes.length, this.#fence !== undefined];
+    const depth = this.#openNotes.length;
+    const wasCode = this.#fence !== undefined;
     const converted = this.#convertMarkers(line);
     if (wasCode || line.trim() === '' || this.#openNotes.length < depth) {
       this.#isBelowQuote = false;
@@ -132,9 +133,11 @@ class NoteConverter {
   }
 
   #toBlockquoteLine(line: string): BlockquoteLine {
-    let [text, prefixLength] = [line, 0];
+    let text = line;
+    let prefixLength = 0;
     for (const { indent, syntax } of this.#openNotes.toReversed()) {
-      const [before, after] = [text.slice(0, indent), text.slice(indent)];
+      const before = text.slice(0, indent);
+      const after = text.slice(indent);
       // A `!!!` admonition's body is indented by four spaces, so "> " can replace two spaces.
       const isIndented = syntax === 'marks' && after.startsWith('    ');
       text =

@@ -29,7 +29,8 @@ const spanOf = ({ position }: SyntaxNode): readonly [from: number, to: number] =
 
 /** Returns a slice of the text with the edits applied. Edits must be sorted and not overlap. */
 function sliceWithEdits(text: string, from: number, to: number, edits: readonly Edit[]): string {
-  let [result, offset] = ['', from];
+  let result = '';
+  let offset = from;
   for (const edit of edits) {
     result += text.slice(offset, edit.from) + edit.text;
     offset = edit.to;
@@ -51,7 +52,8 @@ export function rewriteNodes<Node extends SyntaxNode>(
     const children = childrenOf(node);
     const childEdits = children.flatMap(editsIn);
     const [from, to] = spanOf(node);
-    const [first, last] = [children[0], children.at(-1)];
+    const first = children[0];
+    const last = children.at(-1);
     const childrenSource =
       first && last ? sliceWithEdits(text, spanOf(first)[0], spanOf(last)[1], childEdits) : '';
     const replacement = replace(node, childrenSource, sliceWithEdits(text, from, to, childEdits));

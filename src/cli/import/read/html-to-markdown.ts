@@ -51,8 +51,10 @@ const figure: Handle = (state, node) => {
   if (node.tagName !== 'figure' && !/\bwp-caption\b/.test(classesOf(node))) {
     return defaultHandlers[node.tagName === 'dl' ? 'dl' : 'div']?.(state, node) ?? state.all(node);
   }
-  const [captions, images] = [findDescendants(node, isCaption), findDescendants(node, isImage)];
-  const [caption, imageElement] = [captions[0], images[0]];
+  const captions = findDescendants(node, isCaption);
+  const images = findDescendants(node, isImage);
+  const caption = captions[0];
+  const imageElement = images[0];
   if (!caption || !imageElement || captions.length + images.length > 2) return state.all(node);
   const imageNode = defaultHandlers['img']?.(state, imageElement) as Nodes | undefined;
   const captionHtml = inlineHtml(state, caption);
@@ -84,7 +86,8 @@ const keepAsHtml: Handle = (state, node) => {
   const { title } = node.properties;
   const titleAttribute =
     typeof title === 'string' ? ` title="${title.replaceAll('"', '&quot;')}"` : '';
-  const [openingTag, closingTag] = [`<${node.tagName}${titleAttribute}>`, `</${node.tagName}>`];
+  const openingTag = `<${node.tagName}${titleAttribute}>`;
+  const closingTag = `</${node.tagName}>`;
   return [phrasingHtml(openingTag), ...state.all(node), phrasingHtml(closingTag)] as Result;
 };
 

@@ -51,7 +51,8 @@ function readExport(text: string): Export {
   const channelEnd = boundaries.findIndex(([, name]) => name === '/channel');
   const entries: Export['entries'][number][] = [];
   const channelParts: string[] = [];
-  let [line, countedUpTo] = [1, 0];
+  let line = 1;
+  let countedUpTo = 0;
   // In a truncated file, the text after the last tag is incomplete and is skipped.
   for (const [index, boundary] of boundaries.slice(0, channelEnd).entries()) {
     const start = boundary.index + boundary[0].length;
@@ -181,7 +182,8 @@ function warningsFor(item: Item, text: string): ImportWarning[] {
 }
 
 function postOf(item: Item, line: number, { file, sourceSite, authors }: Site): Post {
-  const [link, name] = [textOf(item['link']), safeDecodeUrl(textOf(item['wp:post_name']))];
+  const link = textOf(item['link']);
+  const name = safeDecodeUrl(textOf(item['wp:post_name']));
   const text = textOf(item['content:encoded']).replaceAll('\r\n', '\n');
   const title = htmlToPlainText(textOf(item['title']));
   const author = textOf(item['dc:creator']);

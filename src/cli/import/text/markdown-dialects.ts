@@ -185,7 +185,8 @@ function fixBoldNextToPunctuation(text: string): string {
   const isPunctuation = (character: string | undefined): boolean =>
     /[\p{P}\p{S}]/u.test(character ?? '');
   return text.replace(STRONG, (match, boldText: string, at: number) => {
-    const [before, after] = [text[at - 1], text[at + match.length]];
+    const before = text[at - 1];
+    const after = text[at + match.length];
     const isBroken =
       (isLetter(before) && isPunctuation(boldText[0])) ||
       (isLetter(after) && isPunctuation(boldText.at(-1)));

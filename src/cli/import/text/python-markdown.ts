@@ -38,7 +38,8 @@ const keysToHtml = (_whole: string, keys: string): string =>
 
 /** Converts `x^2^`, `^^inserted^^` and `++ctrl+c++` if the MkDocs site enables their extensions. */
 export function convertCaretsAndKeys(text: string, site: SourceSite): string {
-  const [hasCaret, hasKeys] = [hasExtension(site, 'caret'), hasExtension(site, 'keys')];
+  const hasCaret = hasExtension(site, 'caret');
+  const hasKeys = hasExtension(site, 'keys');
   const convert = (prose: string): string => {
     const withKeys = hasKeys
       ? prose.replaceAll(/\+\+([\w-]+(?:\+[\w-]+)*)\+\+/g, keysToHtml)

@@ -73,7 +73,8 @@ export function parseTableRowWithoutHeader(
   line: string,
   { start, end }: TimestampMatch,
 ): Pick<TableRow, 'id' | 'source'> | undefined {
-  const [before, after] = [line.slice(0, start), line.slice(end)];
+  const before = line.slice(0, start);
+  const after = line.slice(end);
   const [throughId = '', between = '', id] = FIRST_NUMBER.exec(after) ?? [];
   const cells = between.split(/[\t,;|"]| {2}/).map((cell) => cell.trim());
   const textCells = cells.filter((cell) => cell !== '' && !LEVEL.test(cell));

@@ -60,7 +60,8 @@ function decideOrder(
   }
   const [monthFirstSpan = 0, dayFirstSpan = 0] = [false, true].map((isDayFirst) => {
     const days = dates.map((date) => toDay(date, isDayFirst));
-    const [earliest, latest] = [Math.min(...days), Math.max(...days)];
+    const earliest = Math.min(...days);
+    const latest = Math.max(...days);
     const gap = Math.min(distanceTo(earliest, knownDays), distanceTo(latest, knownDays));
     return latest - earliest + (knownDays.length > 0 ? gap : 0);
   });

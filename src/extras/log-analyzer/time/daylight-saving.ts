@@ -53,6 +53,7 @@ export function possibleDaylightSavingOffsets(
   // Offsets are sampled at noon UTC, which can be after that day's clock change, so the earlier of
   // the two times is moved back by a day.
   const [from, to] = statedAt < at ? [statedAt - MS_PER_DAY, at] : [statedAt, at - MS_PER_DAY];
-  const [before, after] = [offsetsOn(from), offsetsOn(to)];
+  const before = offsetsOn(from);
+  const after = offsetsOn(to);
   return [...new Set(after.filter((other, zone) => before[zone] === offset && other !== offset))];
 }

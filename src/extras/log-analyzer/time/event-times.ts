@@ -38,7 +38,8 @@ export function formatEventTimes(
   { entries, hasYears }: Timeline,
   evidenceKey: LogEvidenceKey,
 ): string[] {
-  const [first, last] = [entries[0]?.at ?? 0, entries.at(-1)?.at ?? 0];
+  const first = entries[0]?.at ?? 0;
+  const last = entries.at(-1)?.at ?? 0;
   const hasSeveralDays = Math.floor(first / MS_PER_DAY) !== Math.floor(last / MS_PER_DAY);
   const needsYear = hasYears && last - first > 300 * MS_PER_DAY;
   const matchingEntries = withoutDuplicateEntries(

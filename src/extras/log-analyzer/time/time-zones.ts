@@ -52,9 +52,11 @@ function countMatches(
   instants: readonly number[],
   offsets: readonly number[],
 ): { offset: number; count: number }[] {
-  const [localSeconds, utcSeconds] = [toSeconds(localTimes), toSeconds(instants)];
+  const localSeconds = toSeconds(localTimes);
+  const utcSeconds = toSeconds(instants);
   const counts = offsets.map((offset) => {
-    let [count, utcIndex] = [0, 0];
+    let count = 0;
+    let utcIndex = 0;
     for (const second of localSeconds) {
       const utc = second - offset * 60;
       while ((utcSeconds[utcIndex] ?? Infinity) < utc - MATCH_TOLERANCE_SECONDS) utcIndex += 1;

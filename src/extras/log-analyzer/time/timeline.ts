@@ -79,7 +79,8 @@ function describeTimeline(
     ),
   );
   const omitted = logs.reduce((sum, log) => sum + log.omittedCount, 0);
-  const [first, last] = [entries[0]?.at ?? 0, entries.at(-1)?.at ?? 0];
+  const first = entries[0]?.at ?? 0;
+  const last = entries.at(-1)?.at ?? 0;
   const texts = [
     ...[...new Set(filesWithOffsets)].map(
       (file) => `Entries in ${file} include their offset from UTC.`,

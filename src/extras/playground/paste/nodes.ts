@@ -147,7 +147,8 @@ export function findNodes(outputs: readonly Output[]): {
   checkNodeCount(nodes.size);
   for (const record of outputs.flat()) {
     const key = nodeKeyOf(record);
-    const [node, replica] = [nodes.get(key), replicaModeIn(record)];
+    const node = nodes.get(key);
+    const replica = replicaModeIn(record);
     if (node && replica) nodes.set(key, { ...node, replica });
   }
   return { nodes: [...nodes.values()], notes };

@@ -31,7 +31,8 @@ function readNumber(line: Line, command = ''): Row | undefined {
 
 /** Adds an object to a list, or to the list's last object if a stray empty line has divided it. */
 function addObject(list: Row[], object: Row): void {
-  const [current, previous] = [list.at(-1)?.fields, list.at(-2)?.fields];
+  const current = list.at(-1)?.fields;
+  const previous = list.at(-2)?.fields;
   // All objects in a list have the same properties.
   const isComplete =
     current?.size === previous?.size &&

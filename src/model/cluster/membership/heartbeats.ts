@@ -74,7 +74,8 @@ function sendsHeartbeats({ service, system }: Node): ConditionResult {
 
 function isPathIntact(context: RunContext, link: HeartbeatLink): ConditionResult {
   const { plan, world } = context;
-  const [from, to] = [heartbeatSenderOf(context, link), heartbeatReceiverOf(context, link)];
+  const from = heartbeatSenderOf(context, link);
+  const to = heartbeatReceiverOf(context, link);
   const intact = canReachOnNetwork(plan, world, from, to, link.network);
   return intact.holds ? every(intact, canHeartbeatsPass(context, from, to, link.network)) : intact;
 }

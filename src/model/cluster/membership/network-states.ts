@@ -249,7 +249,8 @@ function isNetworkFullyConnected(context: RunContext, network: string): Conditio
  * have failed, and partitioned if all are unreachable. Returns null if they show none of these.
  */
 function deriveNetworkState({ world }: RunContext, networkNumber: number): NetworkState | null {
-  let [failed, unreachable] = [0, 0];
+  let failed = 0;
+  let unreachable = 0;
   for (const node of world.nodes) {
     if (!isServiceResponsive(node)) continue;
     const { value } = interfaceStateOf(node, networkNumber);

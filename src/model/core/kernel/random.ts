@@ -37,10 +37,12 @@ const LOGARITHM_TERMS = 16;
 
 /** Returns the natural logarithm of a number from 0 to 1. `Math.log` varies between engines. */
 function logarithm(number: number): number {
-  let [mantissa, halvings] = [number, 0];
+  let mantissa = number;
+  let halvings = 0;
   for (; mantissa < 0.5; halvings += 1) mantissa *= 2;
   const ratio = (mantissa - 1) / (mantissa + 1);
-  let [power, sum] = [ratio, 0];
+  let power = ratio;
+  let sum = 0;
   for (let term = 0; term < LOGARITHM_TERMS; term += 1) {
     sum += power / (2 * term + 1);
     power *= ratio * ratio;

@@ -139,7 +139,8 @@ function logRollTimeOf(copyContext: PassiveCopyRunContext): Instant | null {
   const { stream } = copyContext.group;
   const { period, log: open } = stream.at(-1) as LogStreamSegment;
   const writes = writesInCurrentLog(copyContext);
-  const [first, last] = [writes[0], writes.at(-1)];
+  const first = writes[0];
+  const last = writes.at(-1);
   if (!first || !last || period !== null) return null;
   if (quietLogReading === 1) return last.at + quietLogPeriod;
   if (quietLogReading === 2) return first.at + quietLogPeriod;

@@ -64,7 +64,8 @@ export function toComparedRun(run: NarratedRun, index: number): ComparedRun {
 function compareCategory(category: DowntimeCategory, longer: ComparedRun, shorter: ComparedRun) {
   const stepsInCategory = ({ downtimeSteps }: ComparedRun): readonly DowntimeStep[] =>
     downtimeSteps.filter(({ key }) => category.stepKinds.includes(key));
-  const [longerSteps, shorterSteps] = [stepsInCategory(longer), stepsInCategory(shorter)];
+  const longerSteps = stepsInCategory(longer);
+  const shorterSteps = stepsInCategory(shorter);
   return {
     category,
     longerSteps,

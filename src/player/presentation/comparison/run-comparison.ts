@@ -139,7 +139,8 @@ export function compareRunOutages(
   runs: readonly [NarratedRun, NarratedRun],
   originalPlan: Plan,
 ): RunDifference {
-  const [first, second] = [toComparedRun(runs[0], 0), toComparedRun(runs[1], 1)];
+  const first = toComparedRun(runs[0], 0);
+  const second = toComparedRun(runs[1], 1);
   const effectiveDowntime = ({ isRestored, seconds }: ComparedRun): number =>
     isRestored ? seconds : Infinity;
   const [longer, shorter] =

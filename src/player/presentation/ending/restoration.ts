@@ -39,7 +39,8 @@ function automaticStepsOf(
   outage: readonly SimulationEvent[],
   isUnaided: boolean,
 ): readonly AutomaticStep[] {
-  const [host, service] = [hostNodeOf(plan, world), serviceName(plan)];
+  const host = hostNodeOf(plan, world);
+  const service = serviceName(plan);
   const mounts = outage.flatMap(({ kind, values }) => (kind === 'copy-mounted' ? values.node : []));
   const move = outage.findLast(
     ({ kind, subject }) => subject === plan.subject.id && MOVE_EVENTS.includes(kind),
@@ -130,7 +131,8 @@ function describeManualSteps(
   const { plan, world } = state.situation;
   const last = steps.at(-1);
   if (!last) return '';
-  const [host, service] = [hostNodeOf(plan, world), serviceName(plan)];
+  const host = hostNodeOf(plan, world);
+  const service = serviceName(plan);
   if (['move', 'fail-over'].includes(last.action.verb))
     return last.at === from && !wasDelayed
       ? `a planned move to ${host} caused the outage`
@@ -140,7 +142,8 @@ function describeManualSteps(
     .findLast((candidate) => candidate in MANUAL_STEPS);
   const namesOf = (ids: readonly string[]): string =>
     describeList(ids.map((id) => partName(plan, id)));
-  const [parts, repaired] = [partsOf(steps, [verb]), partsOf(steps, REPAIR_VERBS)];
+  const parts = partsOf(steps, [verb]);
+  const repaired = partsOf(steps, REPAIR_VERBS);
   // If parts came back in different ways, the last way would name only some of them.
   const step =
     REPAIR_VERBS.includes(verb) && repaired.length > parts.length
@@ -214,7 +217,8 @@ function describeDelay(
 /** Says what failed and then what ended the last outage, as one clause for each sentence. */
 export function describeRestoration(state: RunState): readonly string[] {
   const { plan, events } = state.situation;
-  const [loss, end] = [lastOf(events, 'service-lost'), lastOf(events, 'service-restored')];
+  const loss = lastOf(events, 'service-lost');
+  const end = lastOf(events, 'service-restored');
   if (!loss || !end) return [];
   const trigger =
     state.actions.find(({ at }) => at === loss.at) ?? actionsBehind(state, loss).at(-1);

@@ -73,7 +73,8 @@ function heartbeatSettingsOf(
 
 /** Returns the heartbeat lane from one node of a two-node cluster to the other. */
 function laneFrom(plan: Plan, world: World, network: string, from: number): OneWayHeartbeatView {
-  const [sender, receiver] = [world.nodes[from], world.nodes[1 - from]];
+  const sender = world.nodes[from];
+  const receiver = world.nodes[1 - from];
   if (!sender || !receiver || !isListening(world, sender.id))
     return { isLinkUp: false, delivery: null };
   const isLinkUp = canReachOnNetwork(plan, world, sender, receiver, network).holds;

@@ -45,7 +45,8 @@ export function outageAfter(situation: Situation, action: string): Situation | n
 
 /** Returns the data that is lost between two situations. */
 export function lossBetween(before: Situation, after: Situation): RecoveryLoss {
-  const [earlier, later] = [lossIn(before), lossIn(after)];
+  const earlier = lossIn(before);
+  const later = lossIn(after);
   const added = (key: keyof RecoveryLoss): number => Math.max(0, later[key] - earlier[key]);
   return {
     mailboxes: added('mailboxes'),
