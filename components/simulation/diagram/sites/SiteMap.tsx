@@ -16,7 +16,7 @@ const isLongName = (name: string): boolean => name.length > MAX_SHORT_NAME_LENGT
 export const maxColumnsFor = (names: readonly string[], siteCount: number): Record<Width, number> =>
   MAX_COLUMNS[names.some(isLongName) || siteCount > 1 ? 'crowded' : 'oneSite'];
 
-interface MappedSite {
+export interface MappedSite {
   readonly id: string;
   /** The IDs of the site's servers. */
   readonly nodes: readonly string[];
