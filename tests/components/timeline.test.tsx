@@ -25,7 +25,14 @@ function renderTimeline(simulation: SimulationStore, isFollowing = false): Eleme
   const { episode } = view;
   assert(episode);
   return render(
-    <Timeline {...{ simulation, view, episode, isFollowing }} detail="parts" hasLabels />,
+    <Timeline
+      simulation={simulation}
+      view={view}
+      episode={episode}
+      isFollowing={isFollowing}
+      detail="parts"
+      hasLabels
+    />,
   ).container;
 }
 

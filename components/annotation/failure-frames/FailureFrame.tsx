@@ -7,7 +7,7 @@ export function FailureFrame(content: FrameContent): VNode {
   const { frame, time, focus, isCropped, withheld, result, costs, link } = content;
   return (
     <figure class="static-figure failure-frame" data-withheld={withheld.join(' ') || undefined}>
-      <StaticClusterDiagram {...{ frame, time, focus, isCropped }} />
+      <StaticClusterDiagram frame={frame} time={time} focus={focus} isCropped={isCropped} />
       <figcaption>
         <span>
           {result} <b>{costs.join('\n')}</b>

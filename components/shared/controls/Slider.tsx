@@ -35,7 +35,11 @@ export function Slider(props: SliderProps): VNode {
         class="slider-overlay"
         aria-label={name}
         aria-valuetext={spokenText}
-        {...{ min, max, value, disabled, onInput }}
+        min={min}
+        max={max}
+        value={value}
+        disabled={disabled}
+        onInput={onInput}
         onChange={({ currentTarget }) => props.onRelease?.(currentTarget.valueAsNumber)}
       />
     </label>

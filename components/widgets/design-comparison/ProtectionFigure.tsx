@@ -54,7 +54,7 @@ export function ProtectionFigure({ id, initial, results }: ProtectionFigureProps
     },
   }));
   return (
-    <CaseFrame name={PROTECTION_TITLE} setting={design} {...{ id, cases, lesson }}>
+    <CaseFrame name={PROTECTION_TITLE} setting={design} id={id} cases={cases} lesson={lesson}>
       <SpareSwitch
         label="Second server"
         isOn={hasServer}

@@ -108,7 +108,7 @@ export function Workbench({ exercise, steps, update }: WorkbenchProps): VNode {
           {choices.map(({ id, label, takes }) =>
             stepButton(id, label, <small>{describeDuration(takes)}</small>),
           )}
-          <Finish {...{ isOver, hasRecovered, steps, update }} />
+          <Finish isOver={isOver} hasRecovered={hasRecovered} steps={steps} update={update} />
         </div>
       </div>
     </>

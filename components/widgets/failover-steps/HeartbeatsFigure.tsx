@@ -89,14 +89,14 @@ export function HeartbeatsFigure({ id, name, initial, results }: HeartbeatsFigur
   const silences = all[thresholds.indexOf(threshold)]?.silences ?? [];
   const cases = silences.map((silence, index) => ({
     ...silence,
-    picture: <HeartbeatRow {...{ silence, threshold }} />,
+    picture: <HeartbeatRow silence={silence} threshold={threshold} />,
     possibleVerdicts: all[0]?.silences.slice(index, index + 1).map(({ verdict }) => verdict) ?? [],
   }));
   const lesson = silences.some(({ verdict }) => verdict.tone === 'failed')
     ? 'A short wait mistakes a hang for a failure.'
     : 'A longer wait outlasts the hang, but delays the failover.';
   return (
-    <CaseFrame setting={threshold} {...{ id, name, cases, lesson }}>
+    <CaseFrame setting={threshold} id={id} name={name} cases={cases} lesson={lesson}>
       <Slider
         name="Missed heartbeats to wait for"
         min={Math.min(...thresholds)}

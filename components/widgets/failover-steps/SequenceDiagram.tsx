@@ -84,7 +84,12 @@ export function SequenceDiagram({ sequence, at, hasHandle = false }: SequenceDia
           </g>
         )}
         {requests.map((request, index) => (
-          <RequestMark key={index} {...{ sequence, request }} isReached={request.at <= at} />
+          <RequestMark
+            key={index}
+            sequence={sequence}
+            request={request}
+            isReached={request.at <= at}
+          />
         ))}
         {lanes.map(({ name, spans }, lane) => (
           <g key={name} data-lane={name}>
@@ -94,7 +99,9 @@ export function SequenceDiagram({ sequence, at, hasHandle = false }: SequenceDia
             {spans.map(({ from: start, to: end, tone, text, short }, index) => (
               <Span
                 key={index}
-                {...{ tone, text, short }}
+                tone={tone}
+                text={text}
+                short={short}
                 from={positionIn(sequence, start)}
                 to={positionIn(sequence, end)}
                 y={topOf(lane)}

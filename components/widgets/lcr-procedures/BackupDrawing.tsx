@@ -25,7 +25,7 @@ function CopyDisks({ x, title, labels }: CopyDisksProps): VNode {
         {title}
       </text>
       {labels.map((label, row) => (
-        <DiskShape key={label} {...DISK} {...{ x, label }} y={60 + row * ROW_HEIGHT} />
+        <DiskShape key={label} {...DISK} x={x} label={label} y={60 + row * ROW_HEIGHT} />
       ))}
     </g>
   );

@@ -111,7 +111,8 @@ function OutcomeRow({ zones, max, seconds, outcome }: OutcomeRowProps): VNode {
                   <Span
                     {...ROW}
                     {...display}
-                    {...{ from, to }}
+                    from={from}
+                    to={to}
                     overhangs={zone.kind === 'failover'}
                   />
                 </g>

@@ -232,7 +232,9 @@ export function QuorumDiagram(props: QuorumDiagramProps): VNode {
             <>
               <Lines kind="network" lines={networkLines(arrangement, 0.46)} />
               <Lines kind="route" lines={routesIn(arrangement)} />
-              {hasTraffic && <NetworkRequests frame={map} {...{ arrangement, routes }} />}
+              {hasTraffic && (
+                <NetworkRequests frame={map} arrangement={arrangement} routes={routes} />
+              )}
             </>
           )}
         />

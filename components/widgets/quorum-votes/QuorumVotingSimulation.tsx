@@ -154,7 +154,10 @@ export function QuorumVotingSimulation({
       )}
       <span data-first-frame-end hidden />
       <QuorumExplanation
-        {...{ quorumState, isSimple, guess, scenarioUrls }}
+        quorumState={quorumState}
+        isSimple={isSimple}
+        guess={guess}
+        scenarioUrls={scenarioUrls}
         act={controller.act}
         allowsPrediction={!isSimple || design === initial}
         onGuess={(answer) =>

@@ -90,7 +90,7 @@ export function DiskFailurePair({ id, initial, results }: DiskFailurePairProps):
     possibleVerdicts: [steps.activation.verdict],
   }));
   return (
-    <CaseFrame name="Two disk failures" setting={step} lesson={LESSONS[step]} {...{ id, cases }}>
+    <CaseFrame name="Two disk failures" setting={step} lesson={LESSONS[step]} id={id} cases={cases}>
       <SegmentedControl name="Step" hidesName choices={STEPS} selected={step} onSelect={setStep} />
     </CaseFrame>
   );

@@ -169,7 +169,13 @@ export function SplitBrainSimulation({
       />
       <TrafficArea>
         <SplitBrainDiagram picture={picture} hasTraffic />
-        <SplitBrainLanes {...{ events, elapsed, end, seek }} hasFault={run.fault !== null} />
+        <SplitBrainLanes
+          events={events}
+          elapsed={elapsed}
+          end={end}
+          seek={seek}
+          hasFault={run.fault !== null}
+        />
       </TrafficArea>
       <FigureNote isAnnounced>
         <Narration {...player} />

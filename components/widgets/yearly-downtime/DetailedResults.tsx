@@ -68,7 +68,7 @@ export function DetailedResults({ titles, rows }: DetailedResultsProps): VNode {
   return (
     <>
       {rows.map((row, index) => (
-        <Causes key={index} title={titles[index] ?? ''} {...{ row, maxMs }} />
+        <Causes key={index} title={titles[index] ?? ''} row={row} maxMs={maxMs} />
       ))}
       <DataTable
         headings={['Results of 1,000 simulated years', ...titles]}

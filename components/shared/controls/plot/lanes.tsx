@@ -41,7 +41,7 @@ export const Span = memo((span: SpanProps): VNode => {
   const isTight = short !== labelThatFits(span, CHARACTERS.smallest);
   return (
     <g data-tone={isReached ? tone : 'offline'} data-reached={isReached}>
-      <Bar class="plot-span" {...{ from, to, y, height }} rx={5} />
+      <Bar class="plot-span" from={from} to={to} y={y} height={height} rx={5} />
       <foreignObject x={percent(from)} y={y} width={percent(to - from)} height={height}>
         <div class="span-label" data-tight={isTight || undefined}>
           <ResponsiveLabel full={labelThatFits(span, CHARACTERS.wide)} short={short} />

@@ -65,7 +65,11 @@ export const DiskArray = memo(
     const [owner = null] = owners;
     return (
       <div class="disk-array" data-tone={storage.tone}>
-        <ArrayTitle {...{ storage, isShared }} owner={owners.size === 1 ? owner : null} />
+        <ArrayTitle
+          storage={storage}
+          isShared={isShared}
+          owner={owners.size === 1 ? owner : null}
+        />
         {disks.map((disk) => {
           const isDatabase = disk.holds === 'database';
           const isRestoring = isDatabase && restoreProgress !== null;

@@ -68,7 +68,13 @@ export const HeartbeatLink = memo(({ heartbeat }: { heartbeat: HeartbeatView }):
       <span class="heartbeat-wire" data-cut={!isConnected || undefined}>
         <HeartbeatLanes {...heartbeat} />
       </span>
-      <HeartbeatStatus {...{ statusText, isConnected, missed, limit, tone }} />
+      <HeartbeatStatus
+        statusText={statusText}
+        isConnected={isConnected}
+        missed={missed}
+        limit={limit}
+        tone={tone}
+      />
     </Part>
   );
 });

@@ -42,7 +42,12 @@ export function NodeContents({ node, offset, ...options }: NodeContentsProps): V
         <BlockedNode node={node} />
       ) : rows.length > 0 ? (
         <div class="resource-group" style={offset} data-moving={offset && true}>
-          <ResourceGroup {...{ resources, rows, groupSummary }} {...options} />
+          <ResourceGroup
+            resources={resources}
+            rows={rows}
+            groupSummary={groupSummary}
+            {...options}
+          />
         </div>
       ) : (
         idleContents

@@ -76,7 +76,15 @@ export function Server({ node, isOwner, position, cord, children }: ServerProps)
       data-power={hasPower}
     >
       <ServerHeader
-        {...{ id, name, tone, statusText, shortStatusText, hasPower, plugPosition, hasPlug, cord }}
+        id={id}
+        name={name}
+        tone={tone}
+        statusText={statusText}
+        shortStatusText={shortStatusText}
+        hasPower={hasPower}
+        plugPosition={plugPosition}
+        hasPlug={hasPlug}
+        cord={cord}
       />
       {children}
     </div>

@@ -82,7 +82,14 @@ export function NetworkRequests({ frame, arrangement, routes }: NetworkRequestsP
       const down = next[1] - row;
       return (
         across + down !== 0 && (
-          <Leg key={key} {...{ column, row, across, down }} isFailing={failsAt !== null} />
+          <Leg
+            key={key}
+            column={column}
+            row={row}
+            across={across}
+            down={down}
+            isFailing={failsAt !== null}
+          />
         )
       );
     }),

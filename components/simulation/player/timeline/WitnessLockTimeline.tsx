@@ -34,7 +34,8 @@ export function WitnessLockTimeline({
             data-tone={tone}
             from={left}
             to={right}
-            {...{ labels, widthPx }}
+            labels={labels}
+            widthPx={widthPx}
           />
         );
       })}
