@@ -5,6 +5,7 @@ import {
   describeDuration,
   getById,
   type Instant,
+  type Plan,
   type World,
 } from '#model';
 import {
@@ -51,6 +52,9 @@ function arbitrationStateOf(
     : label('pending', 'Waits');
 }
 
+export const quorumDiskOf = (plan: Plan, world: World): World['disks'][number] | undefined =>
+  world.disks.find(({ id }) => id === plan.quorum?.disk);
+
 export function nodeStateAt(run: NarratedRun, id: string, at: Instant): SequenceLabel {
   const world = run.worldAt(at);
   const activity = nodeActivityOf(run.plan, world, id);
@@ -60,15 +64,16 @@ export function nodeStateAt(run: NarratedRun, id: string, at: Instant): Sequence
   const detection = run.execution.occurrences
     .filter((event) => event.kind === 'node-declared-down')
     .find(({ at: end, values }) => values.by === id && end - values.silentMs <= at && at < end);
-  return detection
-    ? label('pending', `Misses ${detection.values.missed} heartbeats`)
-    : label('online', 'Has quorum', 'Up');
+  if (detection) return label('pending', `Misses ${detection.values.missed} heartbeats`);
+  // On two lanes at once, "Has quorum" would look like a split-brain.
+  const holder = quorumDiskOf(run.plan, world)?.reservation.value ?? id;
+  return label('online', holder === id ? 'Has quorum' : 'Member', 'Up');
 }
 
 /** Returns the state of the quorum disk or, if the cluster has none, of the witness. */
 export function arbiterStateAt(run: NarratedRun, at: Instant): SequenceLabel {
   const world = run.worldAt(at);
-  const disk = world.disks.find(({ id }) => id === run.plan.quorum?.disk);
+  const disk = quorumDiskOf(run.plan, world);
   if (!disk) {
     const { tone = 'offline', statusText = '' } = run.frameAt(at).witness ?? {};
     return label(tone === 'online' ? 'owner' : tone, capitalised(statusText));

@@ -16,6 +16,7 @@ function draw(scenario: string, ...actions: string[]) {
     events: run.execution.occurrences,
     sequences,
     lanes,
+    requests,
     arbiter: lanes[1]?.spans ?? [],
     timesOf,
   };
@@ -100,4 +101,13 @@ test('the Markdown export lists the sequence with its times', () => {
     listed: (id) => [loadBuiltInScenario(id)],
   });
   expect(markdown).toContain('- 9.7 s, Disk Q: Free.');
+});
+
+// KB 309186: the reset travels over the bus to the disk, and one node at a time owns the quorum disk.
+test('with the array down, a bus reset fails and only the owner starts with quorum', () => {
+  const { lanes, requests } = draw('scc-split', '0s fail array');
+  expect(requests.find(({ kind }) => kind === 'quorum-challenged')).toMatchObject({
+    tone: 'failed',
+  });
+  expect([lanes[0]?.spans[0]?.text, lanes[2]?.spans[0]?.text]).toEqual(['Has quorum', 'Member']);
 });
