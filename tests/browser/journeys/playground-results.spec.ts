@@ -154,7 +154,7 @@ test('On a phone, the failed node, the explanation and Pause are in view togethe
   await player.button('Pause').press('Enter');
   for (const part of [player.button('Play'), player.narration, player.nodeBox('SQL8')])
     await expect(part).toBeInViewport({ ratio: 0.99 });
-  await expect(player.root.locator('.hidden-servers')).toContainText('SQL1');
+  await expect(player.root.locator('.hidden-parts')).toContainText('SQL1');
   await page.goBack();
   await expect(selectedResultOf(page).locator('p').first()).toBeInViewport({ ratio: 1 });
   await expect(result).toBeFocused();

@@ -1,4 +1,4 @@
-import { intervalValueAtTime } from '#presentation';
+import { intervalValueAtTime, type Frame } from '#presentation';
 import { isAtEnding, type SimulationView } from '#stores';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -19,34 +19,51 @@ function serverOfStep(view: SimulationView): string | undefined {
   return isAtEnding(view) ? (newOwner ?? named) : (named ?? newOwner);
 }
 
-/** Lists the servers that are mostly outside a scrolled diagram, preferring those below it. */
-function describeHiddenServers(plan: Plan, area: Element): string {
+/** Returns the ID of the last disk in the diagram that has failed. */
+function failedDiskOf({ storage, copy }: Frame): string | undefined {
+  const disks = copy?.logShipping.sides.flatMap(({ logDisk, database }) => [
+    logDisk,
+    database.disk,
+  ]);
+  return (disks ?? storage.disks).findLast(({ tone }) => tone === 'failed')?.id;
+}
+
+/** Lists the servers and disks that are mostly outside a scrolled diagram, preferring those below it. */
+function describeHiddenParts(plan: Plan, area: Element): string {
   if (area.scrollHeight <= area.clientHeight + 1) return '';
   const { top, bottom } = area.getBoundingClientRect();
-  const serversWhere = (isHidden: (middle: number) => boolean): readonly string[] =>
-    [...area.querySelectorAll<HTMLElement>('[data-server]')].flatMap((server) => {
-      const box = server.getBoundingClientRect();
-      return isHidden(box.top + box.height / 2) ? nameOf(plan, server.dataset['server'] ?? '') : [];
+  const partsWhere = (isHidden: (middle: number) => boolean): readonly string[] => {
+    const parts = [...area.querySelectorAll<HTMLElement>('[data-server], .disk-drive')];
+    const names = parts.flatMap((part) => {
+      const box = part.getBoundingClientRect();
+      if (box.height === 0 || !isHidden(box.top + box.height / 2)) return [];
+      const { server } = part.dataset;
+      return server ? nameOf(plan, server) : 'the disks';
     });
-  const below = serversWhere((middle) => middle > bottom);
-  const above = serversWhere((middle) => middle < top);
+    return [...new Set(names)];
+  };
+  const below = partsWhere((middle) => middle > bottom);
+  const above = partsWhere((middle) => middle < top);
   if (below.length > 0) return `↓ Scroll for ${describeList(below)}`;
   return above.length > 0 ? `↑ Scroll for ${describeList(above)}` : '';
 }
 
 /**
- * Follows a diagram that is too tall for the player’s sheet. It scrolls to the server of each
- * step, and names the servers that are out of view. Render it directly after the diagram.
+ * Follows a diagram that is too tall for the player’s sheet. It scrolls to a failed disk or to the
+ * server of each step, and names the parts that are out of view. Render it directly after the diagram.
  */
-export function HiddenServers({ view }: { readonly view: SimulationView }): VNode {
+export function HiddenParts({ view }: { readonly view: SimulationView }): VNode {
   const hint = useRef<HTMLParagraphElement>(null);
   const [text, setText] = useState('');
   const { plan } = view.narratedRun;
-  const server = serverOfStep(view);
+  const disk = failedDiskOf(view.frame);
+  const target = disk
+    ? `.disk-drive[data-part="${disk}"]`
+    : `[data-server="${serverOfStep(view)}"]`;
   useEffect(() => {
     const area = hint.current?.previousElementSibling;
     if (!area) return undefined;
-    const update = (): void => setText(describeHiddenServers(plan, area));
+    const update = (): void => setText(describeHiddenParts(plan, area));
     const observer = new ResizeObserver(update);
     observer.observe(area);
     area.addEventListener('scroll', update, { passive: true });
@@ -60,16 +77,16 @@ export function HiddenServers({ view }: { readonly view: SimulationView }): VNod
     if (!area) return undefined;
     // The observer runs at once, and again if the panel takes space from the diagram.
     const observer = new ResizeObserver(() =>
-      area.querySelector(`[data-server="${server}"]`)?.scrollIntoView({
+      area.querySelector(target)?.scrollIntoView({
         block: 'nearest',
         behavior: prefersReducedMotion() ? 'instant' : 'smooth',
       }),
     );
     observer.observe(area);
     return () => observer.disconnect();
-  }, [server]);
+  }, [target]);
   return (
-    <p ref={hint} class="hidden-servers" aria-hidden="true">
+    <p ref={hint} class="hidden-parts" aria-hidden="true">
       {text && <span>{text}</span>}
     </p>
   );
