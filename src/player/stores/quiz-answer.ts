@@ -24,10 +24,11 @@ export interface QuizAnswer extends Guess {
 }
 
 export interface QuizAnswerStore {
-  /** The guess about the current run. Starting or changing a run clears it. */
+  /** The guess about the current run. A different run clears it. */
   readonly $guess: ReadableAtom<QuizAnswer | null>;
   /** Records a guess about the current run. */
   readonly pinGuess: (guess: Guess) => void;
+  readonly clearGuess: () => void;
 }
 
 /** Creates the store that holds a guess until playback reaches the result. */
@@ -42,6 +43,7 @@ export function createQuizAnswerStore({ $view }: ViewStore): QuizAnswerStore {
   });
   return {
     $guess,
+    clearGuess: () => $guess.set(null),
     pinGuess(guess) {
       const { downtime } = guess;
       const { narratedRun, cursor, episode } = $view.get();

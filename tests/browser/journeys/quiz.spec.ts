@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { openPlayer, openPlayerWithClockPaused } from '../support/player.ts';
+import { openPlayer, openPlayerWithClockPaused, PlayerDriver } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
+import { SMALL_PHONE } from '../support/windows.ts';
 
 const heightOf = (element: Locator): Promise<number> =>
   element.evaluate(({ clientHeight }) => clientHeight);
@@ -99,4 +100,19 @@ test('In half a laptop window, the opening figure stands beside its quiz @deskto
   const player = await openPlayer(page);
   for (const part of [player.root, page.locator('.guesses').first()])
     await expect(part).toBeInViewport({ ratio: 1 });
+});
+
+test('An inline action that replays a quiz’s run does not repeat the guess @phone', async ({
+  page,
+}) => {
+  await page.setViewportSize(SMALL_PHONE);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('articles/high-availability-fundamentals/');
+  const player = new PlayerDriver(page, 'one-server');
+  await page.locator('.predict .guess:visible').first().press('Enter');
+  await expect(player.ending.locator('.quiz-answer')).toBeVisible();
+  await player.leaveSheet();
+  await page.locator('.do[data-do="fail E"]').first().press('Enter');
+  await expect(player.ending).toBeVisible();
+  await expect(player.ending.locator('.quiz-answer')).toHaveCount(0);
 });
