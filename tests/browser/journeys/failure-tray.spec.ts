@@ -93,3 +93,34 @@ test('Below a pinned figure, a run ends in the tray’s space, and reading on cl
     await player.expectState({ instant });
   }
 });
+
+test('A pinned figure’s button promises a repair only if its tray has one @phone', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const { player, openTray } = await open(page, ARTICLE_PATH);
+  const opener = player.root.locator('.pinned-controls [data-opens=actions]');
+  for (const [step, service, repairCount] of [
+    [0, 'down', 0],
+    [6, 'online', 1],
+  ] as const) {
+    await scrollToReadingLine(page.locator('.waterfall > li').nth(step));
+    await player.expectState({ service });
+    await expect(opener.filter({ hasText: 'Repair' })).toHaveCount(repairCount);
+    await openTray();
+    await expect(player.actions).toBeVisible();
+    await expect(player.actions.locator('.main-action')).toHaveCount(repairCount);
+    await page.keyboard.press('Escape');
+  }
+});
+
+test('The arbitration chart’s tray has room for all its tiles @desktop', async ({ page }) => {
+  const { player, openTray } = await open(
+    page,
+    `${ARTICLE_PATH}#scc-arbitration`,
+    'scc-arbitration',
+  );
+  await openTray();
+  await expect(player.actions.locator('[data-action]').last()).toBeInViewport({ ratio: 0.99 });
+});

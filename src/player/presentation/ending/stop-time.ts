@@ -81,6 +81,10 @@ export function aftermathAt(execution: Execution, at: Instant): Aftermath {
   return aftermath;
 }
 
+/** True if the last action still has effects to come, such as the remaining steps of a failover. */
+export const hasUpcomingEffects = (execution: Execution, at: Instant): boolean =>
+  aftermathAt(execution, at).events.some((event) => event.at > at);
+
 /** Returns the incidents that begin after `at` of their own accord, except those that change nothing. */
 export function laterIncidentsAt(execution: Execution, at: Instant): readonly Aftermath[] {
   const incidents: Aftermath[] = [];
