@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { loadScenario } from '#authoring';
 import { getById } from '#model';
 import { endingAt, type Ending } from '#presentation';
-import { playFrom, press, startOf } from './support/playthrough.ts';
+import { play, playFrom, press, startOf } from './support/playthrough.ts';
 
 const textOf = ({ headline, cause, detail, warning }: Ending): string =>
   [cause, headline, detail, warning].filter(Boolean).join(' ');
@@ -14,7 +14,7 @@ test.each([
   ['all-faults-scc', 'array-away', /disk array had an outage.*administrator repaired/],
   ['all-faults-scc', 'server-hangs', /NODE1 froze.*NODE2 took over.*repaired/],
   ['lcr', 'server-burns', /Both copies are gone/],
-  ['lcr', 'second-failure', /only copy/],
+  ['lcr', 'second-failure', /no other copy works/],
   ['lcr', 'database-disk-dies', /disk E failed.*No data was lost/],
   ['lcr', 'log-disk-dies', /disk L failed.*newest log/],
   ['lcr', 'mailbox-is-purged', /Only a backup/],
@@ -52,3 +52,10 @@ test('a new message is only in the current log', () => {
   const { run, at } = startOf('lcr-night', '0s write SG1');
   expect(endingAt(run, at + 1_000).headline).toMatch(/only in the current log/);
 });
+
+test.each(['0s fail E; 1m fail E-copy', '0s fail E-copy; 1m fail E'])(
+  'after "%s", the ending accounts for the passive copy too',
+  (script) => {
+    expect(play('lcr', script).ending.headline).toMatch(/no other copy works/);
+  },
+);

@@ -74,6 +74,7 @@ test.each([
   ['lcr-night', ['write SG1'], 'changed', /reached the passive copy after 15 min/],
   ['ccr', ['power-off NODE1'], 'restored', /1 change.*2 messages/],
   ['ccr', ['fail share'], 'tolerated', /If NODE1 fails now, mail stops/],
+  ['lcr', ['purge-mailbox SG1', 'purge-mailbox SG1'], 'damaged', /the mailboxes from/],
   ['dag-late', ['purge-mailbox DB1'], 'damaged', /from the lagged copy too/],
   ['scc-two-nodes', ['power-off NODE1', 'power-off NODE2'], 'down', /Both nodes are powered off/],
   ['scc-two-nodes', ['fail Q', 'fail L'], 'down', /log disk L.*Also, the quorum disk/],

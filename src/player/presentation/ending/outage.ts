@@ -117,7 +117,7 @@ function describeStorageObstacle(situation: Situation, { part, text }: Fault): s
     return 'both copies are gone, because all their disks have failed';
   if (holds !== 'database' && !hasDatabaseFile(situation))
     return `${text}, and no copy of the database is left`;
-  if (plan.copies.length > 0) return `the only copy has lost its ${storage}`;
+  if (plan.copies.length > 0) return `the active ${storage} has failed, and no other copy works`;
   if (kind === 'array') return 'a storage outage has cut off the database’s only copy';
   return holds === 'logs'
     ? 'the database cannot run without its failed log disk'
