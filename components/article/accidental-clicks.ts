@@ -69,13 +69,15 @@ function filterClick(click: MouseEvent): void {
   requestAnimationFrame(() => (lastClick.isFrameOver = true));
 }
 
-/** Sliders, dropdowns and the focus respond to the press, before there is a click to ignore. */
-function filterPress(press: MouseEvent): void {
-  if (press.detail > 1 && isOnNewControl(press)) press.preventDefault();
+function notePress(press: MouseEvent): void {
+  lastClick.isPressOnNewControl = isOnSameSpot(press) && isOnNewControl(press);
 }
 
-function notePress(press: PointerEvent): void {
-  lastClick.isPressOnNewControl = isOnSameSpot(press) && isOnNewControl(press);
+/** Sliders, dropdowns and the focus respond to the press, before there is a click to ignore. */
+function filterPress(press: MouseEvent): void {
+  // The page can move between a touch and the mouse events that follow it.
+  notePress(press);
+  if (press.detail > 1 && isOnNewControl(press)) press.preventDefault();
 }
 
 /** A touch moves a slider before any mouse event, so the slider's input has to be ignored. */
