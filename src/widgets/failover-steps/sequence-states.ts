@@ -67,7 +67,7 @@ export function nodeStateAt(run: NarratedRun, id: string, at: Instant): Sequence
   if (detection) return label('pending', `Misses ${detection.values.missed} heartbeats`);
   // On two lanes at once, "Has quorum" would look like a split-brain.
   const holder = quorumDiskOf(run.plan, world)?.reservation.value ?? id;
-  return label('online', holder === id ? 'Has quorum' : 'Member', 'Up');
+  return label('online', holder === id ? 'Has quorum' : 'Up', 'Up');
 }
 
 /** Returns the state of the quorum disk or, if the cluster has none, of the witness. */

@@ -109,5 +109,5 @@ test('with the array down, a bus reset fails and only the owner starts with quor
   expect(requests.find(({ kind }) => kind === 'quorum-challenged')).toMatchObject({
     tone: 'failed',
   });
-  expect([lanes[0]?.spans[0]?.text, lanes[2]?.spans[0]?.text]).toEqual(['Has quorum', 'Member']);
+  expect([lanes[0]?.spans[0]?.text, lanes[2]?.spans[0]?.text]).toEqual(['Has quorum', 'Up']);
 });
