@@ -49,7 +49,7 @@ export const pageStates: readonly PageStates[] = [
     ...article('single-copy-clusters', {
       answered: select('.guess:not([href])'),
       failing: rewind,
-      actions: select('role=button[name="Break something"]'),
+      actions: select('[data-opens=actions]'),
     }),
     hasVariants: true,
   },
