@@ -85,3 +85,26 @@ test('Each paragraph adds one idea to the chart @desktop', async ({ page }) => {
     await expect(years.locator('.dots .average')).toHaveCount(averageLines);
   }
 });
+
+test('A paragraph about the default years takes the chart back from the reader @desktop', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('articles/high-availability-fundamentals/');
+  const years = page.locator('#years');
+  const paragraph = (plot: string) =>
+    page.locator(`p:has([data-figure-id="years"][data-do*="${plot}"])`);
+  const slider = years.getByRole('slider', { name: 'Average hardware repair time' });
+  await scrollToReadingLine(paragraph('complete'));
+  await expect(years.locator('[data-ready="true"]')).toBeVisible();
+  const initial = await slider.inputValue();
+  await slider.press('Home');
+  await expect(years.locator('.previous-plot')).toHaveCount(2);
+  await expect(years.locator('.frame-verdicts')).toHaveAttribute('aria-hidden', 'false');
+
+  await scrollToReadingLine(paragraph('typical'));
+  await expect(paragraph('typical')).toHaveAttribute('data-now');
+  await expect(slider).toHaveValue(initial);
+  await page.locator('[data-offers=run]').press('Enter');
+  await expect(slider).toHaveValue('0');
+});
