@@ -11,6 +11,7 @@ import { memo } from '../../shared/rendering/memo.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
 import { Span, TimeAxis } from '../../shared/controls/plot/lanes.tsx';
 import { Arrow, Handle, Text, Tick } from '../../shared/controls/plot/marks.tsx';
+import { placeLabels, type LabelPlace } from './request-labels.ts';
 
 const LANE_HEIGHT = 30;
 const ARBITER_LANE = 1;
@@ -24,34 +25,64 @@ const positionIn = ({ from, to }: ArbitrationSequence, at: Instant): Fraction =>
 export const hasShortNames = ({ lanes }: ArbitrationSequence): boolean =>
   lanes.every(({ name }) => name.length <= SHORT_NAME);
 
+/** With less room than this, a label has its short text. */
+const FULL_LABEL_ROOM = 0.3;
+const SIDES = { left: { anchor: 'end', dx: -8 }, right: { anchor: 'start', dx: 8 } } as const;
+
+const laneOf = ({ lanes }: ArbitrationSequence, { node }: SequenceRequest): number =>
+  lanes.findIndex(({ name }) => name === node);
+
+/** Returns the lane above which a request's label stands. */
+const labelRowOf = (sequence: ArbitrationSequence, request: SequenceRequest): number =>
+  Math.max(ARBITER_LANE, laneOf(sequence, request));
+
+function labelPlacesOf(
+  sequence: ArbitrationSequence,
+): ReadonlyMap<SequenceRequest, LabelPlace | undefined> {
+  const labelled = sequence.requests.filter(({ text }) => text !== '');
+  const places = placeLabels(
+    labelled.map((request) => ({
+      x: positionIn(sequence, request.at),
+      row: labelRowOf(sequence, request),
+    })),
+  );
+  return new Map(labelled.map((request, index) => [request, places[index]]));
+}
+
 interface RequestMarkProps {
   readonly sequence: ArbitrationSequence;
   readonly request: SequenceRequest;
+  readonly labelPlace: LabelPlace | undefined;
   /** False until playback reaches the request. */
   readonly isReached: boolean;
 }
 
-const RequestMark = memo(({ sequence, request, isReached }: RequestMarkProps): VNode => {
-  const { node, at, tone, kind, text, short } = request;
-  const lane = sequence.lanes.findIndex(({ name }) => name === node);
-  const x = positionIn(sequence, at);
-  const [y, tip] =
-    lane < ARBITER_LANE
-      ? [topOf(lane) + LANE_HEIGHT + 2, topOf(ARBITER_LANE) - 2]
-      : [topOf(lane) - 2, topOf(ARBITER_LANE) + LANE_HEIGHT + 2];
-  const side =
-    x < 0.35 ? ({ anchor: 'start', dx: 8 } as const) : ({ anchor: 'end', dx: -8 } as const);
-  return (
-    <g data-request={kind} data-tone={isReached ? tone : 'offline'} data-reached={isReached}>
-      <Arrow x={x} y={y} tip={tip} />
-      {text && (
-        <Text x={x} y={topOf(Math.max(ARBITER_LANE, lane)) - 21} {...side} short={short}>
-          {text}
-        </Text>
-      )}
-    </g>
-  );
-});
+const RequestMark = memo(
+  ({ sequence, request, labelPlace, isReached }: RequestMarkProps): VNode => {
+    const { at, tone, kind, text, short } = request;
+    const lane = laneOf(sequence, request);
+    const x = positionIn(sequence, at);
+    const [y, tip] =
+      lane < ARBITER_LANE
+        ? [topOf(lane) + LANE_HEIGHT + 2, topOf(ARBITER_LANE) - 2]
+        : [topOf(lane) - 2, topOf(ARBITER_LANE) + LANE_HEIGHT + 2];
+    return (
+      <g data-request={kind} data-tone={isReached ? tone : 'offline'} data-reached={isReached}>
+        <Arrow x={x} y={y} tip={tip} />
+        {labelPlace && (
+          <Text
+            x={x}
+            y={topOf(labelRowOf(sequence, request)) - 21}
+            {...SIDES[labelPlace.side]}
+            short={short}
+          >
+            {labelPlace.room < FULL_LABEL_ROOM ? short : text}
+          </Text>
+        )}
+      </g>
+    );
+  },
+);
 
 interface SequenceDiagramProps {
   readonly sequence: ArbitrationSequence;
@@ -64,6 +95,7 @@ interface SequenceDiagramProps {
 export function SequenceDiagram({ sequence, at, hasHandle = false }: SequenceDiagramProps): VNode {
   const { from, to, lanes, requests, renewalNote } = sequence;
   const description = useMemo(() => describeSequence(sequence).join(' '), [sequence]);
+  const labelPlaces = useMemo(() => labelPlacesOf(sequence), [sequence]);
   const axis = topOf(lanes.length - 1) + LANE_HEIGHT + 18;
   const x = positionIn(sequence, at);
   return (
@@ -88,6 +120,7 @@ export function SequenceDiagram({ sequence, at, hasHandle = false }: SequenceDia
             key={index}
             sequence={sequence}
             request={request}
+            labelPlace={labelPlaces.get(request)}
             isReached={request.at <= at}
           />
         ))}
