@@ -88,7 +88,7 @@ export function verdictOf(present: RunState, pending: Fault | undefined): Ending
   if (isSplitBrain(situation.world))
     return {
       state: 'damaged',
-      headline: 'split-brain: the nodes are running as two separate clusters',
+      headline: 'split-brain: two clusters are running',
     };
   if (hasRestoration(recent)) return restorationVerdict(present, pending);
   const deletion = describeDeletedMailbox(situation);
