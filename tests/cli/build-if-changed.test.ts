@@ -19,8 +19,8 @@ async function succeed() {
 const build = (options = {}) => buildIfChanged(succeed, { root, ...options });
 
 beforeEach(async () => {
-  ({ root } = createTempContent({ 'content/articles/a.mdx': 'a', 'docs/linked.md': 'linked' }));
-  symlinkSync(join(root, 'docs'), join(root, 'content/pages'), 'junction');
+  ({ root } = createTempContent({ 'content/articles/a.mdx': 'a', 'lib/linked.md': 'linked' }));
+  symlinkSync(join(root, 'lib'), join(root, 'content/pages'), 'junction');
   vi.useFakeTimers({ toFake: ['Date'], now: new Date(2027, 0, 1, 12) });
   await build();
 });
@@ -45,7 +45,7 @@ test.each<[string, () => void]>([
     'a folder is renamed',
     () => renameSync(join(root, 'content/articles'), join(root, 'content/b')),
   ],
-  ['a linked file is edited', () => write('docs/linked.md')],
+  ['a linked file is edited', () => write('lib/linked.md')],
   ['the configuration changes', () => write('astro.config.mjs')],
   ['the lockfile changes', () => write('package-lock.json')],
   ['.env changes', () => write('.env')],
@@ -66,11 +66,18 @@ test('a failed build is not reused', async () => {
   expect(await build()).toMatchObject({ isReused: false });
 });
 
-test('a file that is saved during a build causes another', async () => {
+test('a file that is saved during a build causes another, even if the edit is undone', async () => {
   const saveAndBuild = () => {
     write('content/articles/a.mdx');
+    write('dist/a.html');
     return succeed();
   };
   await buildIfChanged(saveAndBuild, { root, force: true });
+  write('content/articles/a.mdx', 'a');
   expect(await build()).toMatchObject({ isReused: false });
+});
+
+test('an input that cannot be hashed does not stop the build', async () => {
+  symlinkSync(join(root, 'content'), join(root, 'content/loop'), 'junction');
+  expect([await build(), await build()]).toMatchObject([{ code: 0 }, { isReused: false }]);
 });
