@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { memoise } from '../model/support/memoise.ts';
 import { rules, formatViolation } from './rules/index.ts';
 import { layerFolders } from './rules/layers.ts';
 import { readTree } from './read-project-files.ts';
@@ -12,8 +13,20 @@ test('readTree finds the project files', () => {
   expect(files.map(({ path }) => path)).toContain('tests/structure/project-structure.test.ts');
 });
 
-test.each(Object.entries(rules))('%s', (_title, rule) => {
-  expect(rule(files).map(formatViolation)).toEqual([]);
+const violationsOf = memoise((title: string) => rules[title]?.(files).map(formatViolation) ?? []);
+/** An owner's article may well mention a path such as a home folder. */
+const isInContent = (violation: string): boolean => violation.startsWith('content/');
+
+test.each(Object.keys(rules))('%s', (title) => {
+  expect(violationsOf(title).filter((violation) => !isInContent(violation))).toEqual([]);
+});
+
+test('the supplied content follows the same rules', { tags: 'content' }, () => {
+  expect(
+    Object.keys(rules)
+      .flatMap((title) => violationsOf(title))
+      .filter(isInContent),
+  ).toEqual([]);
 });
 
 test('the README or docs/architecture.md names every folder of src and components', () => {

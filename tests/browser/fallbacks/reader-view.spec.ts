@@ -1,7 +1,8 @@
 // Passes every article to Readability, the library behind Firefox's Reader View.
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import type { Readability } from '@mozilla/readability';
 import type { Page } from '@playwright/test';
+import { PUBLISHED_ARTICLES } from '../support/articles.ts';
 import { openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -27,7 +28,7 @@ async function missingFromReaderView(page: Page, blocks: readonly string[]): Pro
   return blocks.filter((block) => !kept.includes(withoutSpaces(block)));
 }
 
-for (const slug of readdirSync('content/articles').map((name) => name.replace(/\.mdx?$/, ''))) {
+for (const { slug } of PUBLISHED_ARTICLES) {
   test(`reader view has every word of ${slug}, before and after hydration @desktop`, async ({
     page,
   }) => {

@@ -1,7 +1,6 @@
 // A figure that moves on arrival must still answer the reader's first click.
-import { readdirSync } from 'node:fs';
-import { parse } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
+import { PUBLISHED_ARTICLES } from '../support/articles.ts';
 import { openPlayerWithClockPaused } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -9,9 +8,9 @@ test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
 /** The articles that open with no figure, or with a walkthrough, which has no menus. */
 const PROCEDURES = /^(managing-|setting-up-|recovering-)/;
-const ARTICLES = readdirSync('content/articles')
-  .map((file) => parse(file).name)
-  .filter((slug) => !PROCEDURES.test(slug));
+const ARTICLES = PUBLISHED_ARTICLES.map(({ slug }) => slug).filter(
+  (slug) => !PROCEDURES.test(slug),
+);
 
 async function openingFigureOf(page: Page, slug: string): Promise<Locator> {
   await page.goto(`articles/${slug}/`);

@@ -1,15 +1,13 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { PUBLISHED_ARTICLES } from '../support/articles.ts';
 import { fitProblemsOf } from '../support/pinned.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-const ARTICLES = readdirSync('content/articles')
-  .map((file) => file.replace(/\.mdx?$/, ''))
-  .filter((slug) =>
-    readFileSync(`dist/articles/${slug}/index.html`, 'utf8').includes('data-below-figure>'),
-  );
+const ARTICLES = PUBLISHED_ARTICLES.filter(({ html }) => html().includes('data-below-figure>')).map(
+  ({ slug }) => slug,
+);
 const WINDOWS = [
   { width: 390, height: 664, tag: '' },
   { width: 360, height: 740, tag: '@deep' },

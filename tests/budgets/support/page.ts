@@ -17,8 +17,9 @@ export interface MeasuredPage {
 /** Returns the home page, articles and product overview, or nothing if the site is not built. */
 export function measuredPages(): MeasuredPage[] {
   const articles = join(distFolder, 'articles');
-  if (!existsSync(articles)) return [];
-  const addresses = readdirSync(articles, { withFileTypes: true })
+  if (!existsSync(distFolder)) return [];
+  const entries = existsSync(articles) ? readdirSync(articles, { withFileTypes: true }) : [];
+  const addresses = entries
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => `/articles/${name}/`);
   const products = existsSync(join(distFolder, 'products')) ? ['/products/'] : [];

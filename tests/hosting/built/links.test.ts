@@ -15,8 +15,11 @@ test('every link, fragment and file that a page refers to exists', () => {
 
 const markdownExports = [...files].filter(([path]) => path.endsWith('.md'));
 
-test('every link in a Markdown export resolves', () => {
+test('the site has Markdown exports to check', { tags: 'content' }, () => {
   expect(markdownExports.length).toBeGreaterThan(0);
+});
+
+test('every link in a Markdown export resolves', () => {
   const broken = markdownExports.flatMap(([path, text]) => {
     const links = text.replace(/```[\s\S]*?```/g, '').matchAll(/\]\(<?([^\s>)]+)/g);
     return [...links]
