@@ -22,8 +22,19 @@ interface ErrorWatchFixture {
  */
 export const test = base.extend<Options & ErrorWatchFixture>({
   expectedErrors: [[], { option: true }],
+  // Without its article, a test of the supplied content would only wait for its timeout.
+  page: async ({ page }, use, { tags }) => {
+    const goto = page.goto.bind(page);
+    if (tags.includes(`@${CONTENT_TAG}`))
+      page.goto = async (url, options) => {
+        const response = await goto(url, options);
+        if (response?.status() === 404) throw new Error(`${url} is missing. ${OWN_CONTENT_ADVICE}`);
+        return response;
+      };
+    await use(page);
+  },
   watch: [
-    async ({ context, baseURL, expectedErrors }, use, { tags }) => {
+    async ({ context, baseURL, expectedErrors }, use) => {
       await limitFrameRate(context);
       const errors: string[] = [];
       context.on('console', (message) => {
@@ -40,12 +51,6 @@ export const test = base.extend<Options & ErrorWatchFixture>({
         // Navigating away aborts a page's pending requests, which is not a failure.
         const reason = request.failure()?.errorText ?? '';
         if (reason !== 'net::ERR_ABORTED') errors.push(`failed: ${request.url()} ${reason}`);
-      });
-      // Without its article, a test would only wait for its timeout.
-      context.on('response', (response) => {
-        const isMissingPage = response.status() === 404 && response.request().isNavigationRequest();
-        if (isMissingPage && tags.includes(`@${CONTENT_TAG}`))
-          void context.close({ reason: `${response.url()} is missing. ${OWN_CONTENT_ADVICE}` });
       });
       await use();
       const unexpected = errors.filter(
