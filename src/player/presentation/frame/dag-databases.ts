@@ -122,10 +122,7 @@ function describeMountState(
   if (mountedTwiceCount > 0)
     return {
       tone: 'failed',
-      status: [
-        `${subject} mounted on two servers at once`,
-        'split-brain: one active copy in each site',
-      ],
+      status: [`${subject} mounted twice`, 'split-brain: one active copy in each site'],
     };
   if (dismounted.length === databaseCount)
     return { tone: 'failed', status: ['No database is mounted', 'users cannot access mail'] };
