@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadScenario } from '#authoring';
-import { actionsOfScriptedRun, parseDuration, planOf } from '#model';
-import { narrateRun, runCostsAt, type RunCosts } from '#presentation';
+import { actionsOfScriptedRun, execute, parseDuration, planOf } from '#model';
+import { NarratedRun, narrateRun, runCostsAt, type RunCosts } from '#presentation';
 
 /** Returns the costs of a scripted run or a list of actions, at a time or at the end of the run. */
 function costsOf(scenario: string, actions: string | readonly string[], after?: string): RunCosts {
@@ -51,6 +51,14 @@ test.each([
   ['ag-three-replicas', 'freeze-25', undefined, 'none', 'None'],
 ] as const)('%s, %s, after %s: the data is %s (%s)', (scenario, actions, after, state, amount) => {
   expect(costsOf(scenario, actions, after).data).toMatchObject({ state, amount });
+});
+
+test('a run that ends at the instant of a failure has a downtime of 0 s, instead of none', () => {
+  const plan = planOf(loadScenario('scc-two-nodes'));
+  const actions = actionsOfScriptedRun(plan, { do: ['0s power-off NODE1'] });
+  const at = plan.scenario.start;
+  const run = new NarratedRun(execute({ plan, actions }, at), at);
+  expect(runCostsAt(run, run.frameAt(at)).downtime).toBe('0 s');
 });
 
 test('the downtime is the total of all outages so far', () => {
