@@ -1,5 +1,4 @@
 // Runs the benchmarks. They report results and do not enforce any limits.
-// Usage: npm run bench -- [NAME]… [--against COMMIT|FOLDER] [--rounds N] [--no-build]
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,6 +12,8 @@ const COMPARISONS = ['page-load', 'scrolling'];
 const BENCHMARKS = ['model', 'endings', 'playground', 'log-analyzer', ...COMPARISONS, 'drag'];
 /** The release that the comparisons use by default. */
 const DEFAULT_BASELINE = '6d707ec0';
+const USAGE = `Usage: npm run bench -- [NAME]… [--against COMMIT|FOLDER] [--rounds N] [--no-build]
+Names: ${BENCHMARKS.join(', ')}`;
 
 const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
 
@@ -42,29 +43,38 @@ async function runBundled(name: string): Promise<void> {
   }
 }
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  allowNegative: true,
-  options: {
-    against: { type: 'string', default: DEFAULT_BASELINE },
-    rounds: { type: 'string', default: '5' },
-    build: { type: 'boolean', default: true },
-  },
-});
-const unknown = positionals.find((name) => !BENCHMARKS.includes(name));
-if (unknown !== undefined) {
-  console.error(`bench: there is no benchmark "${unknown}". Choose from ${BENCHMARKS.join(', ')}.`);
-  process.exit(2);
+function reportUsageError(reason: string): void {
+  console.error(`bench: ${reason}.\n${USAGE}`);
+  process.exitCode = 2;
 }
-for (const name of positionals.length > 0 ? positionals : BENCHMARKS) {
-  if (COMPARISONS.includes(name))
-    runScript(
-      pathOf('page-load/main.ts'),
-      name,
-      values.against,
-      values.rounds,
-      String(values.build),
-    );
-  else if (name === 'drag') runScript(pathOf('drag.ts'), String(values.build));
-  else await runBundled(name);
+
+async function run(): Promise<void> {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    allowNegative: true,
+    options: {
+      against: { type: 'string', default: DEFAULT_BASELINE },
+      rounds: { type: 'string', default: '5' },
+      build: { type: 'boolean', default: true },
+      help: { type: 'boolean', default: false },
+    },
+  });
+  const { against, rounds, build, help } = values;
+  if (help) return console.log(USAGE);
+  const unknown = positionals.find((name) => !BENCHMARKS.includes(name));
+  if (unknown !== undefined) return reportUsageError(`there is no benchmark "${unknown}"`);
+  for (const name of positionals.length > 0 ? positionals : BENCHMARKS) {
+    if (COMPARISONS.includes(name))
+      runScript(pathOf('page-load/main.ts'), name, against, rounds, String(build));
+    else if (name === 'drag') runScript(pathOf('drag.ts'), String(build));
+    else await runBundled(name);
+  }
+}
+
+try {
+  await run();
+} catch (error) {
+  const isArgumentError = error instanceof TypeError && 'code' in error;
+  if (!isArgumentError) throw error;
+  reportUsageError(error.message.split('. ')[0] ?? '');
 }
