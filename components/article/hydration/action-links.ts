@@ -39,8 +39,9 @@ export function toActionButton(link: HTMLElement): HTMLElement {
 export const actionButtonsOf = (id: string): readonly HTMLElement[] =>
   [...replacedLinks.keys()].filter(({ dataset }) => dataset['figureId'] === id);
 
+/** Leaves a link that is being pressed, because replacing it would cancel the click. Its click replaces it. */
 export function replaceLinksWithButtons(id: string): void {
-  const selector = `a[data-do][data-figure-id="${CSS.escape(id)}"]`;
+  const selector = `a[data-do][data-figure-id="${CSS.escape(id)}"]:not(:active)`;
   for (const link of document.querySelectorAll<HTMLElement>(selector)) toActionButton(link);
 }
 

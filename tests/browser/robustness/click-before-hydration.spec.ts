@@ -39,6 +39,22 @@ test('A click before hydration is queued and then run @quick @content', async ({
   await expect(player.actionLink(POWER_OFF_NODE1)).toHaveRole('button');
 });
 
+test('A click works if the simulation hydrates while the mouse button is down', async ({
+  page,
+}) => {
+  const releaseScripts = await holdScripts(page);
+  await openWithClockPaused(page);
+  const player = new PlayerDriver(page);
+  await player.actionLink(POWER_OFF_NODE1).hover();
+  await page.mouse.down();
+  releaseScripts();
+  await waitForHydration(player);
+  await page.mouse.up();
+  await expect(player.actionLink(POWER_OFF_NODE1)).toHaveRole('button');
+  await page.clock.runFor(1_000);
+  await player.expectState({ service: 'down', playing: true });
+});
+
 test('Clicking an action link hydrates a simulation that is far off screen', async ({ page }) => {
   await openWithClockPaused(page);
   const offScreenPlayer = new PlayerDriver(page, 'scc-storage');
