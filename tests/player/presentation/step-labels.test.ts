@@ -34,6 +34,17 @@ test('a short wait that ends with a repair is also attributed to an administrato
   expect(breakdownOf(run)[0]).toBe('5 s waiting for an administrator');
 });
 
+test('a node that boots during a failover does not change the breakdown of the downtime', () => {
+  const failover = breakdownOf(runOf('scc-two-nodes', ['0s power-off NODE1']));
+  const run = runOf('scc-two-nodes', ['0s power-off NODE1', '2s power-on NODE1']);
+  expect(breakdownOf(run)).toEqual(failover);
+});
+
+test('the wait for the only server to boot is attributed to Windows', () => {
+  const run = runOf('one-server', ['0s power-off SERVER1', '5s power-on SERVER1']);
+  expect(outageBreakdownOf(run.timeline, run.end)?.map(({ key }) => key)).toContain('booting');
+});
+
 test('a second fault does not count as the action of an administrator', () => {
   const run = runOf('ccr', ['0s crash information-store', '2s fail share']);
   expect(breakdownOf(run)[0]).toBe('3 s until the fault was noticed');

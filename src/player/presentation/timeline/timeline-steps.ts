@@ -137,12 +137,15 @@ export function timelineStepOfPhase(plan: Plan, world: World, phase: PhaseKey): 
   const isBooting = world.nodes.some(({ system }) => system.value === 'booting');
   if (isPhaseFrozen(plan, world, phase)) return isBooting ? 'booting' : 'idle';
   const partition = partitionHostingGroup(plan, world);
-  const isStopping = plan.subject.resources.some(
-    (resource) => getResourceState(partition, resource).state.value === 'offline-pending',
+  const states = plan.subject.resources.map(
+    (resource) => getResourceState(partition, resource).state.value,
   );
-  if (isStopping) return 'closing';
+  if (states.includes('offline-pending')) return 'closing';
   if (world.databases.some(({ restoringSince }) => restoringSince !== null)) return 'restore';
-  if (phase === 'services' && isBooting) return 'booting';
+  // A node that is starting the resources does not wait for another node to boot.
+  const isHostStarting =
+    states.includes('online-pending') && isNodeRunning(world, hostNodeOf(plan, world));
+  if (phase === 'services' && isBooting && !isHostStarting) return 'booting';
   if (STARTUP_STEP_KINDS.includes(STEP_KIND_BY_PHASE[phase]) && isStartBlocked(plan, world))
     return 'blocked';
   const isMounting = plan.subject.resources.some(
