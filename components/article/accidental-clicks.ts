@@ -50,9 +50,8 @@ function isAccidental(click: MouseEvent): boolean {
     control?.matches('[data-opens]'),
   );
   if (!isDoubleClick && usesMenu) return false;
-  // A link to a figure also scrolls the page, but the first click after arriving repeats nothing.
-  const isFirstClick = lastClick.at === -Infinity && click.detail === 1;
-  if (isScrollingAutomatically()) return !isFirstClick;
+  // A double click can begin on the previous page, with a link to a figure.
+  if (isScrollingAutomatically()) return click.detail > 1 || isOnSameSpot(click);
   if (!isOnSameSpot(click)) return false;
   if (isDoubleClick) return isOnNewControl(click) || hasChanged(controlOf(click));
   if (lastClick.hasReaderScrolled || isReplacement(controlOf(click))) return false;
