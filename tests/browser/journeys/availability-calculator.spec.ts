@@ -106,7 +106,9 @@ test.describe('Without JavaScript', () => {
 });
 
 test('The text shows overlapping outages, whose numbers follow the control', async ({ page }) => {
-  const calculator = await openCalculator(page);
+  await page.goto(ARTICLE);
+  // A narrow phone opens the figure as a sheet, which is a dialog and not a region.
+  const calculator = page.locator('#calculator');
   const rows = calculator.locator('.outage-row');
   await page.locator('[data-figure-id="calculator"][data-do*="outages"]').press('Enter');
   await expect(rows).toHaveText([/ 0\.1%/, / 0\.1%/, / 0\.0001%/]);
