@@ -16,7 +16,7 @@ const ARTICLE = `
   <div class="predict" data-answer="1">
     <a class="guess" data-figure-id="test" data-do="move EXMBX NODE2" data-try="planned-move" href="#presentation">see it</a>
     <a class="guess" data-figure-id="test" data-do="move EXMBX NODE2" data-try="planned-move" href="#presentation">24 s</a>
-    <details id="why" data-figure-id="test"><span class="quiz-reason">The reason.</span></details>
+    <details id="why" data-figure-id="test"><p class="quiz-result"><b>24 s.</b> <span class="quiz-reason">The reason.</span></p></details>
     <span aria-live="polite"></span>
   </div>
   <a class="parameter" data-figure-id="test" data-editable-parameter="missedHeartbeatsUntilNodeDown" data-choices="6=6,10=10"
@@ -160,30 +160,24 @@ test('clicking the same simulation link again restarts the paused run', async ()
   isMotionReduced = false;
   await openArticle();
   const { dataset } = find('[data-simulation]');
-  await click(inlineButton('see it'));
+  await click(inlineButton('move it'));
   await actAndFlush(() => fireEvent.input(find('.slider-overlay'), { target: { value: '60' } }));
   expect([dataset['playing'], dataset['owner']]).toEqual(['false', 'NODE2']);
-  await click(inlineButton('see it'));
+  await click(inlineButton('move it'));
   expect([dataset['playing'], dataset['owner']]).toEqual(['true', 'NODE1']);
 });
 
-test('with reduced motion, the text explains a quiz at once, and the player shows its answer', async () => {
+test('a quiz is marked and announced at once, and offers the run of a figure that is out of view', async () => {
   await openArticle();
+  const { dataset } = find('[data-simulation]');
   await click(inlineButton('see it'));
   expect(find('#why').hasAttribute('open')).toBe(true);
-  expect(find('.quiz-answer').textContent).toMatch(/24\ss/);
-  expect(find('[data-simulation]').dataset['owner']).toBe('NODE2');
   expect(inlineButton('24 s').dataset['correct']).toBe('');
-});
-
-test('a quiz whose run is abandoned marks and announces the answer itself', async () => {
-  isMotionReduced = false;
-  await openArticle();
-  await click(inlineButton('see it'));
-  expect(document.querySelector('[data-correct]')).toBeNull();
-  await click(playbackButton('Reset'));
-  expect(inlineButton('24 s').dataset['correct']).toBe('');
-  expect(find('.predict [aria-live]').textContent).toMatch(/24 s.+The reason\./);
+  expect(find('.predict [aria-live]').textContent).toMatch(/see it.+24 s.+The reason\./);
+  expect(dataset['owner']).toBe('NODE1');
+  await click(find('.quiz-run'));
+  expect(dataset['owner']).toBe('NODE2');
+  expect(find('[role="status"]').textContent).not.toContain('The reason.');
 });
 
 const NAMED_STATE = '#run=scc-two-nodes@1;at=75000;do=60201:power-off+NODE1';

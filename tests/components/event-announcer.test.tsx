@@ -67,15 +67,6 @@ test('a step is announced with its explanation, and the ending with the next act
   expect(announcementsOf(simulation).at(-1)).toContain(`${label}. ${cost}.`);
 });
 
-test('only the ending of a quiz run announces the answer and the explanation', () => {
-  const simulation = createTestSimulation();
-  simulation.act('power-off NODE1');
-  simulation.pinGuess({ choice: '5 s', correctAnswer: '45 s', explanation: 'The reason.' });
-  expect(announcementsOf(simulation).join()).not.toContain('45 s');
-  simulation.skipToEnding();
-  expect(announcementsOf(simulation).at(-1)).toMatch(/45 s.+The reason\./);
-});
-
 test.each([
   ['power-off NODE1', true],
   ['fail E', false],

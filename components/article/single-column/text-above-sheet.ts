@@ -10,7 +10,7 @@ export function showTextAboveSheet(sheet: Element, figure: Element, control?: El
   if (room < GAP_PX) return;
   // On a phone, there is room for a command but not for its row of buttons as well.
   const command = control?.closest('.code')?.querySelector('pre');
-  const block = command ?? control?.closest('figure, p, li, td, .predict');
+  const block = command ?? control?.closest('figure, p, li, td');
   if (!control?.isConnected || !block || figure.contains(control))
     return window.scrollBy(0, figure.getBoundingClientRect().top - room);
   const text = block.getBoundingClientRect();
@@ -18,8 +18,6 @@ export function showTextAboveSheet(sheet: Element, figure: Element, control?: El
   const toStart = text.top - GAP_PX;
   const toEnd = text.bottom + GAP_PX - room;
   const toControl = line.top + (line.height - room) / 2;
-  // A quiz needs the room below it for its explanation, which opens later.
-  if (toEnd <= toStart && block.matches('.predict')) return window.scrollBy(0, toStart);
   // A block that fits moves as little as possible. A longer one shows the lines around the control.
   const distance =
     toEnd <= toStart

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 
 interface PanelMessageProps {
-  /** A small line above the sentence, such as a quiz's verdict. */
+  /** A small line above the sentence, such as the result of a prediction. */
   readonly lead?: ComponentChildren;
   readonly sentence: ComponentChildren;
   /** The buttons, which stand beside the text if there is room, and otherwise below it. */

@@ -1,9 +1,6 @@
-import type { QuizAnswer, SimulationStore, SimulationView } from '#stores';
+import type { SimulationStore } from '#stores';
 import { copyText } from '../../browser/clipboard.ts';
-import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
-import { trackAbove } from '../../article/index.ts';
 import { replaceUrlFragment } from '../../browser/url-fragment.ts';
-import { describeQuizResult, spokenQuizResult, verdictOn } from '../player/panel/quiz-result.ts';
 
 const textOf = (element: Element | null | undefined): string => element?.textContent.trim() ?? '';
 
@@ -11,13 +8,11 @@ const answersOf = (question: Element): readonly HTMLElement[] => [
   ...question.querySelectorAll<HTMLElement>('.guess'),
 ];
 
-const correctAnswerOf = (question: HTMLElement): HTMLElement | undefined =>
-  answersOf(question)[Number(question.dataset['answer'])];
-
-/** Labels the reader's guess in its question and, once it is revealed, the correct answer. */
-function markAnswers(question: HTMLElement, guess: HTMLElement): void {
-  const correctAnswer = question.dataset['revealed'] && correctAnswerOf(question);
-  for (const button of answersOf(question)) {
+/** Labels the reader's guess and the correct answer. Returns true if they are the same. */
+function markAnswers(question: HTMLElement, guess: HTMLElement): boolean {
+  const answers = answersOf(question);
+  const correctAnswer = answers[Number(question.dataset['answer'])];
+  for (const button of answers) {
     const isGuess = button === guess;
     const isCorrect = button === correctAnswer;
     button.ariaPressed = String(isGuess);
@@ -26,142 +21,57 @@ function markAnswers(question: HTMLElement, guess: HTMLElement): void {
     else if (isCorrect) button.dataset['verdict'] = 'Correct answer';
     else delete button.dataset['verdict'];
   }
+  return guess === correctAnswer;
 }
 
-/** Passes a guess to the simulation, with everything that the player needs to show the result. */
-function pinGuess(simulation: SimulationStore, question: HTMLElement, guess: HTMLElement): void {
-  const { downtimes = '' } = question.dataset;
-  const downtime = downtimes.split(',')[answersOf(question).indexOf(guess)];
-  simulation.pinGuess({
-    choice: textOf(guess),
-    correctAnswer: textOf(correctAnswerOf(question)),
-    explanation: textOf(question.querySelector('.quiz-reason')),
-    downtime: downtime ? Number(downtime) : undefined,
-  });
+/** Marks a guess, and shows and announces the verdict with its explanation. */
+export function markQuiz(question: HTMLElement, guess: HTMLElement): void {
+  const verdict = markAnswers(question, guess)
+    ? 'You were right:'
+    : `You guessed “${textOf(guess)}”. Answer:`;
+  const part = (selector: string): Element | null => question.querySelector(selector);
+  question.dataset['answered'] = 'true';
+  part('.quiz-verdict')?.replaceChildren(verdict);
+  part('.question-link')?.removeAttribute('hidden');
+  part('details')?.toggleAttribute('open', true);
+  part('[aria-live]')?.replaceChildren(
+    `${verdict} ${textOf(part('.quiz-result > b'))} ${textOf(part('.quiz-reason'))}`,
+  );
+}
+
+/** Ends a quiz's explanation with an inline action that plays its run. */
+export function offerQuizRun(question: HTMLElement, { dataset }: HTMLElement): void {
+  if (question.querySelector('.quiz-run')) return;
+  const button = document.createElement('button');
+  button.className = 'do quiz-run';
+  button.textContent = 'Watch it happen';
+  Object.assign(button.dataset, dataset);
+  question.querySelector('.quiz-result')?.append(button);
+}
+
+/** If a button plays a question's run, passes the reader's guess to the simulation, for its timeline. */
+export function pinGuess(simulation: SimulationStore, button: HTMLElement): void {
+  const question = button.closest<HTMLElement>('[data-downtimes]');
+  const guess = button.matches('.quiz-run')
+    ? question?.querySelector<HTMLElement>('[aria-pressed="true"]')
+    : button;
+  if (!question || !guess?.matches('.guess')) return simulation.clearGuess();
+  const downtime = question.dataset['downtimes']?.split(',')[answersOf(question).indexOf(guess)];
+  simulation.pinGuess(textOf(guess), downtime ? Number(downtime) : undefined);
 }
 
 async function copyQuestionLink(link: HTMLAnchorElement): Promise<void> {
   if (await copyText(replaceUrlFragment(link.hash))) link.textContent = 'Link copied';
 }
 
-function handleQuestionLink(event: Event, id: string): void {
-  const target = event.target as HTMLAnchorElement;
-  if (!target.matches(`[data-figure-id="${CSS.escape(id)}"] > .question-link`)) return;
-  event.preventDefault();
-  void copyQuestionLink(target);
-}
-
-/** True once a run has reached the time that a question asks about, which can be before its ending. */
-const hasAnswered = ({ cursor, narratedRun }: SimulationView, question: HTMLElement): boolean =>
-  cursor - (narratedRun.firstActionAt ?? cursor) >= Number(question.dataset['answeredAfter']);
-
-/** The room to leave for a guess's badge, and below the explanation. */
-const MARGIN_PX = 16;
-
-/** Below a pinned figure, the explanation can open outside the window. The guess must stay in view too. */
-function keepResultInView({ question, guess }: OpenQuestion): void {
-  const picture = trackAbove(question)?.querySelector('figure')?.getBoundingClientRect();
-  const result = question.querySelector('.quiz-result')?.getBoundingClientRect();
-  const { top } = guess.getBoundingClientRect();
-  if (!picture || !result || top > window.innerHeight) return;
-  const distance = Math.min(
-    result.bottom + MARGIN_PX - window.innerHeight,
-    top - MARGIN_PX - picture.height,
-  );
-  if (distance > 0)
-    window.scrollBy({ top: distance, behavior: prefersReducedMotion() ? 'instant' : 'smooth' });
-}
-
-/** A question whose run has not reached the result. */
-interface OpenQuestion {
-  readonly question: HTMLElement;
-  readonly guess: HTMLElement;
-  readonly answer: QuizAnswer;
-}
-
-function showVerdict({ question, guess, answer }: OpenQuestion): void {
-  question.dataset['revealed'] = 'true';
-  question.querySelector('.quiz-verdict')?.replaceChildren(verdictOn(answer));
-  markAnswers(question, guess);
-}
-
-interface Quizzes {
-  /** Records a guess. Call it after starting the button's run. Ignores other buttons. */
-  readonly answer: (button: HTMLElement) => void;
-  /** Opens the explanation in the text if the run has yet to reach its ending. */
-  readonly explainInText: () => void;
-  readonly disconnect: () => void;
-}
-
-/**
- * Connects the quiz questions about a simulation to that simulation. At the run's ending, the question
- * gives its verdict and explains it. An abandoned run only marks the correct answer.
- */
-export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes {
-  const { $guess, $playing } = simulation;
-  const listeners = new AbortController();
-  const { signal } = listeners;
-  let open: OpenQuestion | null = null;
-
-  const reveal = (): void => {
-    if (open) showVerdict(open);
-    open = null;
+/** Connects "Copy a link to this question" in the quizzes about a simulation. Returns a cleanup function. */
+export function connectQuestionLinks(id: string): () => void {
+  const handleClick = (event: Event): void => {
+    const target = event.target as HTMLAnchorElement;
+    if (!target.matches(`[data-figure-id="${CSS.escape(id)}"] > .question-link`)) return;
+    event.preventDefault();
+    void copyQuestionLink(target);
   };
-  /** The player will not announce the result of an abandoned run, so the question does. */
-  const abandon = (): void => {
-    open?.question
-      .querySelector('[aria-live]')
-      ?.replaceChildren(spokenQuizResult(describeQuizResult(open.answer, false)));
-    reveal();
-  };
-  const openExplanation = (): void =>
-    void open?.question.querySelector('details')?.toggleAttribute('open', true);
-  const explainInText = (): void => {
-    openExplanation();
-    abandon();
-  };
-  const finish = (): void => {
-    const answered = open;
-    openExplanation();
-    reveal();
-    if (answered) keepResultInView(answered);
-  };
-  const answer = (guess: HTMLElement): void => {
-    const question = guess.closest<HTMLElement>('.predict, [data-downtimes]');
-    if (!question || guess.matches('.do')) return;
-    // A question inside the player disappears when its run starts, so it has nothing to mark.
-    if (!question.matches('.predict')) return pinGuess(simulation, question, guess);
-    if (open?.question !== question) abandon();
-    open = null;
-    question.dataset['answered'] = 'true';
-    question.querySelector('.question-link')?.removeAttribute('hidden');
-    markAnswers(question, guess);
-    pinGuess(simulation, question, guess);
-    const pinned = $guess.get();
-    if (!pinned) return;
-    open = { question, guess, answer: pinned };
-    if (!pinned.isPending) finish();
-  };
-
-  document.addEventListener('click', (event) => handleQuestionLink(event, id), { signal });
-  // Pausing does not reveal the result, but scrolling while paused does.
-  document.addEventListener('scroll', () => $playing.get() || abandon(), { passive: true, signal });
-  const unsubscribe = $guess.listen((guess) => {
-    if (!guess) abandon();
-    else if (!guess.isPending) finish();
-  });
-  // A pinned figure has no timeline, so its later captions could seem to confirm a wrong guess.
-  const stopWatching = simulation.$view.listen((view) => {
-    if (open && trackAbove(open.question) && hasAnswered(view, open.question)) finish();
-  });
-  return {
-    answer,
-    explainInText,
-    disconnect() {
-      abandon();
-      listeners.abort();
-      unsubscribe();
-      stopWatching();
-    },
-  };
+  document.addEventListener('click', handleClick);
+  return () => document.removeEventListener('click', handleClick);
 }

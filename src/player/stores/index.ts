@@ -1,7 +1,6 @@
 /** State stores for the live simulations on a page. They do not access the DOM. */
 export { createRunComparisonStore } from './comparison.ts';
 export type { RunComparisonStore, ComparisonView } from './comparison.ts';
-export type { QuizAnswer } from './quiz-answer.ts';
 export { endingOf, isAtEnding } from './ending.ts';
 export type { Episode, EpisodeLimits } from './episode.ts';
 export { createPlayback, spacedFrameScheduler } from './clock.ts';

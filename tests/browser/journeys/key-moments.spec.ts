@@ -54,7 +54,7 @@ const PLACES = [
   {
     name: 'In a single column',
     path: ARTICLE_PATH,
-    start: '.guess',
+    start: '[data-press]',
     tags: '@phone',
     size: NARROW_PHONE,
   },

@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { advanceClock, installClock } from '../support/clock.ts';
 import { IN_PLACE_SIMULATION_ID, PlayerDriver, openPlayer } from '../support/player.ts';
+import { playQuizRun } from '../support/quiz.ts';
 import { centre, sheetOf } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
 import { LANDSCAPE_TABLET, NARROW_PHONE } from '../support/windows.ts';
@@ -52,6 +53,9 @@ async function startOpeningQuiz(page: Page, slug: string, id: string): Promise<P
   const guess = page.locator('.guess').first();
   await guess.evaluate((element) => element.scrollIntoView({ block: 'nearest' }));
   await doubleTap(guess);
+  await advanceClock(page, 1_000);
+  // A pinned figure plays at once. Any other waits for the button in the explanation.
+  for (const button of await page.locator('.quiz-run').all()) await button.press('Enter');
   await advanceClock(page, 500);
   await expectInPlace(player);
   await player.expectState({ playing: true });
@@ -70,20 +74,14 @@ for (const [slug, id] of Object.entries(OPENING_PLAYERS))
 
 for (const [slug, id] of Object.entries(OPENING_PLAYERS))
   for (const viewport of [NARROW_PHONE, LANDSCAPE_TABLET]) {
-    test(`At ${viewport.width}×${viewport.height}, a double tap on the opening quiz of ${slug} plays its run in place @phone`, async ({
+    test(`At ${viewport.width}×${viewport.height}, the opening quiz of ${slug} plays its run in place @phone`, async ({
       page,
     }) => {
       await page.setViewportSize(viewport);
       const player = await startOpeningQuiz(page, slug, id);
-      const guess = page.locator('.guess').first();
       await advanceClock(page, 20_000);
       await player.expectEnding();
       await expectInPlace(player);
-      await expect(player.ending.locator('.quiz-answer')).toContainText(await guess.innerText());
-      await expect(page.locator('.quiz-result').first()).toBeVisible();
-      await expect(player.ending).not.toContainText(
-        await page.locator('.quiz-reason').first().innerText(),
-      );
       await expect(page.getByRole('banner')).toBeInViewport();
       await expect(page.locator('.predict > p').first()).toBeInViewport({ ratio: 0.25 });
     });
@@ -95,7 +93,7 @@ test('Pause leaves the page where it is, and Play brings the diagram back @phone
   await installClock(page);
   const player = await openPlayer(page);
   await page.clock.pauseAt(Date.now() + 60_000);
-  await page.locator('.guess').first().tap();
+  await playQuizRun(page.locator('.guess').first());
   await advanceClock(page, 1_000);
   await expectInPlace(player);
   const button = player.root.locator('.playback > .play');
@@ -117,18 +115,17 @@ test('Pause leaves the page where it is, and Play brings the diagram back @phone
 test.describe('With reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-  test('a guess brings back a diagram that has scrolled away, and adds no history entry @phone', async ({
+  test('a quiz’s run brings back a diagram that has scrolled away, and adds no history entry @phone', async ({
     page,
   }) => {
     const player = await openPlayer(page);
     const entries = await page.evaluate(() => history.length);
-    for (const guess of await page.locator('.predict').first().locator('.guess').all()) {
-      await guess.evaluate((element) => element.scrollIntoView());
-      await expect(player.diagram).not.toBeInViewport();
-      await guess.press('Enter');
-      await expectInPlace(player);
-      await expect(player.ending.locator('.quiz-answer')).toContainText(await guess.innerText());
-    }
+    const guess = page.locator('.guess').first();
+    await guess.evaluate((element) => element.scrollIntoView());
+    await expect(player.diagram).not.toBeInViewport();
+    await playQuizRun(guess);
+    await expectInPlace(player);
+    await player.expectEnding();
     expect(await page.evaluate(() => history.length)).toBe(entries);
   });
 
@@ -137,7 +134,7 @@ test.describe('With reduced motion', () => {
   }) => {
     await page.setViewportSize({ width: 360, height: 580 });
     const player = await openPlayer(page);
-    await page.locator('.guess').first().press('Enter');
+    await playQuizRun(page.locator('.guess').first());
     await expectInPlace(player);
     await expect(page.getByRole('banner')).not.toBeInViewport();
     await page.evaluate(() => scrollBy(0, 300));

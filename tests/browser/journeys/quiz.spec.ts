@@ -1,7 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { openPlayer, openPlayerWithClockPaused, PlayerDriver } from '../support/player.ts';
+import { expectUncovered } from '../support/pinned.ts';
 import { expect, test } from '../support/test.ts';
-import { SMALL_PHONE } from '../support/windows.ts';
+import { PINNED_PHONE, SMALL_PHONE } from '../support/windows.ts';
 
 const heightOf = (element: Locator): Promise<number> =>
   element.evaluate(({ clientHeight }) => clientHeight);
@@ -14,28 +15,23 @@ async function answerFirstQuiz(page: Page, answer: string) {
   const question = page.locator('.predict').first();
   await question.getByRole('button', { name: answer, exact: true }).press('Enter');
   await page.clock.runFor(1_000);
-  const result = question.locator('[data-correct]');
-  await expect(question).toHaveAttribute('data-answered', 'true');
-  await expect(result).toBeHidden();
-  return { player, question, result };
+  return { player, question };
 }
 
-test('The run of a quiz ends with one verdict, beside the question @desktop', async ({ page }) => {
-  const { player, question, result } = await answerFirstQuiz(page, WRONG_ANSWER);
+test('A quiz is marked at once, and its run then plays as the evidence @desktop', async ({
+  page,
+}) => {
+  const { player, question } = await answerFirstQuiz(page, WRONG_ANSWER);
   const height = await heightOf(player.root);
+  await expect(question.locator('[data-correct]')).toHaveText('It waits');
+  await expect(question.locator('.quiz-verdict')).toContainText(WRONG_ANSWER);
+  await expect(question.locator('.quiz-result')).toBeInViewport({ ratio: 1 });
+  await player.expectState({ playing: true, service: 'down' });
 
-  // fastForward paints one frame per 250 ms, whereas runFor would paint about fifteen.
-  let elapsed = 1_000;
-  for (; elapsed < 15_000 && !(await result.isVisible()); elapsed += 250)
-    await page.clock.fastForward(250);
-  expect(elapsed).toBeGreaterThan(6_000);
-  expect(elapsed).toBeLessThan(15_000);
+  await player.button('Skip to the result').press('Enter');
   await page.clock.runFor(100);
   await player.expectState({ service: 'online', owner: 'NODE2' });
-  await expect(result).toHaveText('It waits');
-  await expect(player.ending.locator('.quiz-answer')).toHaveCount(0);
-  await expect(question.locator('.quiz-verdict')).toContainText(WRONG_ANSWER);
-  await expect(question.locator('.quiz-result')).toBeVisible();
+  await expect(player.root).not.toContainText(WRONG_ANSWER);
   const reasons = await player.openReasons();
   await expect(reasons.getByLabel('Downtime: 45 s').getByRole('listitem')).toHaveText([
     '7 s to detect the fault',
@@ -56,29 +52,30 @@ test('Beside a quiz, the player asks no question, and one click still starts a f
   await expect(player.root.locator('.status .cost')).toHaveCount(2);
 });
 
-test('The player offers to skip to the result @desktop', async ({ page }) => {
-  const { player, result } = await answerFirstQuiz(page, WRONG_ANSWER);
-  await player.button('Skip to the result').press('Enter');
-  await expect(result).toBeVisible();
-});
-
-test('Pausing keeps the result hidden, and Reset reveals it @desktop', async ({ page }) => {
-  const { player, result } = await answerFirstQuiz(page, WRONG_ANSWER);
-  await player.button('Pause').press('Enter');
-  await page.clock.runFor(100);
-  await player.expectState({ playing: false });
-  await expect(result).toBeHidden();
+test('The verdict stays after Reset @desktop', async ({ page }) => {
+  const { player, question } = await answerFirstQuiz(page, WRONG_ANSWER);
   await player.button('Reset').press('Enter');
   await page.clock.runFor(100);
-  await expect(result).toBeVisible();
+  await player.expectState({ service: 'online' });
+  await expect(question.locator('.quiz-result')).toBeVisible();
 });
 
-test('Scrolling down while the run is paused reveals the result @desktop', async ({ page }) => {
-  const { player, result } = await answerFirstQuiz(page, WRONG_ANSWER);
-  await player.button('Pause').press('Enter');
-  await page.evaluate(() => window.scrollBy({ top: 300 }));
-  await expect(result).toBeVisible();
-});
+for (const slug of ['local-continuous-replication', 'standby-continuous-replication'])
+  for (const viewport of [PINNED_PHONE, SMALL_PHONE])
+    test(`At ${viewport.width}×${viewport.height}, nothing covers a verdict in ${slug} @phone`, async ({
+      page,
+    }) => {
+      await page.setViewportSize(viewport);
+      await page.goto(`articles/${slug}/`);
+      for (const question of await page.locator('.predict[data-answer]').all()) {
+        const guess = question.locator('.guess').first();
+        await guess.evaluate((element) => element.scrollIntoView({ block: 'end' }));
+        await guess.press('Enter');
+        await expect(question.locator('.quiz-result')).toBeInViewport({ ratio: 0.99 });
+        await expectUncovered(question.locator('.quiz-verdict'));
+        await expect(question.locator('.quiz-run')).toHaveCount(viewport === SMALL_PHONE ? 1 : 0);
+      }
+    });
 
 for (const slug of [
   'cluster-continuous-replication',
@@ -102,17 +99,19 @@ test('In half a laptop window, the opening figure stands beside its quiz @deskto
     await expect(part).toBeInViewport({ ratio: 1 });
 });
 
-test('An inline action that replays a quiz’s run does not repeat the guess @phone', async ({
+test('A guess is marked on the timeline of its quiz’s run, but not of an inline action @phone', async ({
   page,
 }) => {
   await page.setViewportSize(SMALL_PHONE);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('articles/high-availability-fundamentals/');
   const player = new PlayerDriver(page, 'one-server');
+  const pin = player.root.locator('.time-line').getByText(/4.hours/);
   await page.locator('.predict .guess:visible').first().press('Enter');
-  await expect(player.ending.locator('.quiz-answer')).toBeVisible();
+  await page.locator('.quiz-run').press('Enter');
+  await expect(pin).toBeVisible();
   await player.leaveSheet();
-  await page.locator('.do[data-do="fail E"]').first().press('Enter');
+  await page.locator('.do[data-do="fail E"][data-until]').first().press('Enter');
   await expect(player.ending).toBeVisible();
-  await expect(player.ending.locator('.quiz-answer')).toHaveCount(0);
+  await expect(pin).toHaveCount(0);
 });

@@ -2,6 +2,7 @@ import type { Locator } from '@playwright/test';
 import { panelProblemsOf } from '../support/panel.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
+import { playQuizRun } from '../support/quiz.ts';
 import { expect, test } from '../support/test.ts';
 import { openSheetIfPinned } from '../support/pinned.ts';
 import { LOW_PHONE } from '../support/windows.ts';
@@ -48,7 +49,7 @@ for (const { form, tags, ...size } of SCREENS)
       const player = new PlayerDriver(page, (await guess.getAttribute('data-figure-id')) ?? '');
       await scrollToReadingLine(quiz);
       await expect(guess).toHaveRole('button');
-      await guess.press('Enter');
+      await playQuizRun(guess);
       await openSheetIfPinned(player.root);
       await player.expectEnding();
       await expect.poll(() => panelProblemsOf(player.root)).toEqual([]);

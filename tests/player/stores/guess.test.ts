@@ -1,22 +1,18 @@
 import { expect, test } from 'vitest';
-import type { Guess } from '../../../src/player/stores/quiz-answer.ts';
 import { createTestSimulation } from './support/simulation.ts';
 
-function startQuiz(scenario: string, run: string, details?: Partial<Guess>, until?: number) {
+function startQuiz(
+  scenario: string,
+  run: string,
+  limits: { downtime?: number; until?: number } = {},
+) {
   const simulation = createTestSimulation(scenario);
   simulation.playScriptedRun(run);
-  simulation.limitEpisode({ until });
-  simulation.pinGuess({ choice: 'A', correctAnswer: 'B', explanation: '', ...details });
+  simulation.limitEpisode({ until: limits.until });
+  simulation.pinGuess('A', limits.downtime);
   simulation.play();
   return simulation;
 }
-
-test('a guess stays pending until playback reaches the ending', () => {
-  const { $guess, $view, $playing, frames } = startQuiz('scc-two-nodes', 'pull-the-plug');
-  while ($guess.get()?.isPending && frames.hasPendingRequest) frames.paint(50);
-  expect([$guess.get()?.isPending, $playing.get()]).toEqual([false, false]);
-  expect($view.get().cursor).toBe($view.get().episode?.until);
-});
 
 test('a guessed downtime is measured from the start of the outage', () => {
   const { $guess, $view } = startQuiz('scc-two-nodes', 'pull-the-plug', { downtime: 5_000 });
@@ -24,18 +20,18 @@ test('a guessed downtime is measured from the start of the outage', () => {
 });
 
 test('a quiz about a given time pauses at that time, before later events change the state', () => {
-  const { $guess, $view, $playing, frames } = startQuiz('lcr-night', 'one-message', {}, 1_000);
+  const { $view, $playing, frames } = startQuiz('lcr-night', 'one-message', { until: 1_000 });
   for (let elapsed = 0; elapsed < 20_000; elapsed += 50) frames.paint(50);
   const { cursor, narratedRun, frame } = $view.get();
-  expect([$guess.get()?.isPending, $playing.get()]).toEqual([false, false]);
+  expect($playing.get()).toBe(false);
   expect(cursor - (narratedRun.firstActionAt ?? 0)).toBe(1_000);
   expect(frame.copy).toMatchObject({ copyQueueLength: 0, atRisk: 1 });
 });
 
-test('pausing keeps a guess pending, and Reset clears it', () => {
+test('pausing keeps a guess, and Reset clears it', () => {
   const simulation = startQuiz('scc-two-nodes', 'pull-the-plug');
   simulation.pause();
-  expect(simulation.$guess.get()).toMatchObject({ at: null, isPending: true });
+  expect(simulation.$guess.get()).toEqual({ choice: 'A', at: null });
   simulation.startOver();
   expect(simulation.$guess.get()).toBeNull();
 });

@@ -8,7 +8,6 @@ import { MomentList } from '../timeline/KeyMoments.tsx';
 import { DowntimeBreakdown } from './DowntimeBreakdown.tsx';
 import { SuggestedActions } from './SuggestedActions.tsx';
 import type { NarrationProps } from './narration-props.ts';
-import { quizResultOnDisplay } from './quiz-result.ts';
 import { furtherActionsOf } from './suggested-actions.ts';
 
 interface ReasonsProps extends NarrationProps {
@@ -46,15 +45,8 @@ export function StepReasons(props: NarrationProps & { readonly event: NarratedEv
 
 export function EndingReasons(props: NarrationProps & { readonly ending: Ending }): VNode {
   const { simulation, view, ending } = props;
-  // The panel may leave out the warning to make room for a verdict.
-  const warning = props.verdict ? ending.warning : '';
-  const quizReason = quizResultOnDisplay(simulation)?.explanation ?? '';
   return (
-    <Reasons
-      {...props}
-      name={ending.headline}
-      paragraphs={[ending.cause, quizReason, ending.why, warning]}
-    >
+    <Reasons {...props} name={ending.headline} paragraphs={[ending.cause, ending.why]}>
       <MomentList view={view} select={simulation.selectMoment} />
       <SuggestedActions variant="menu-item" actions={furtherActionsOf(props)} />
     </Reasons>

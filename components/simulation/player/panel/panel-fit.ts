@@ -6,14 +6,13 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 type MomentLayout = 'list' | 'labels' | 'markers';
 
 /** The parts that give way, in order, so that a list or the labels can stay. */
-const TO_KEEP_LIST = ['fifth-moment', 'fourth-moment', 'large-text', 'third-moment', 'outcome'];
+const TO_KEEP_LIST = ['fifth-moment', 'fourth-moment', 'large-text', 'third-moment'];
 const TO_KEEP_LABELS = ['large-text', 'whole-explanation', 'cause'];
 /** The parts that give way, in order, if the message does not fit even then. */
 const CONCESSIONS = [
   'labels',
   'timeline-row',
   'large-text',
-  'outcome',
   'cause',
   'whole-explanation',
   'fixed-height',

@@ -1,7 +1,6 @@
 import { describeElapsedTime, NO_DATA_LOST, runCostsAt, type Ending } from '#presentation';
 import { endingOf, type SimulationStore } from '#stores';
 import { describeMomentTime } from '../timeline/markers.ts';
-import { quizResultOnDisplay, spokenQuizResult } from '../panel/quiz-result.ts';
 import { downtimeCell } from './downtime-cell.ts';
 
 /** Includes the downtime and that nothing was lost, which sighted readers see in the status band. */
@@ -12,10 +11,8 @@ function spokenEnding(
   const { narratedRun, frame } = simulation.$view.get();
   const costs = runCostsAt(narratedRun, frame);
   const { label, value } = downtimeCell(narratedRun, frame, costs, waitsFor);
-  const quizResult = quizResultOnDisplay(simulation);
   const isLossless = frame.service === 'online' && costs.data?.state === 'none';
   return [
-    quizResult && spokenQuizResult(quizResult),
     headline,
     cause,
     detail,
