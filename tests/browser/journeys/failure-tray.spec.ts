@@ -87,12 +87,17 @@ test('Below a pinned figure, a run ends in the tray’s space, and reading on cl
   await expectAccessible(page, '[data-simulation="scc-two-nodes"]');
   const instant = await player.playbackPosition();
 
-  for (const opener of ['[data-opens=actions]', '.open-sheet']) {
-    await scrollToReadingLine(steps.nth(opener === '.open-sheet' ? 2 : 0));
-    await expect(ending).toBeHidden();
+  await page.evaluate(() => scrollBy(0, -150));
+  await expect(ending).toBeHidden();
+  await player.expectState({ instant });
+
+  for (const isInSheet of [false, true]) {
+    await scrollToReadingLine(steps.nth(isInSheet ? 4 : 0));
     await expect(page.locator('.waterfall > [data-now]')).toBeVisible();
-    await page.locator(`#scc-two-nodes ${opener}`).press('Enter');
-    await player.root.locator('[data-offers=run]').press('Enter');
+    if (isInSheet) await page.locator('#scc-two-nodes .open-sheet').press('Enter');
+    const offer = player.root.locator('[data-offers=run]');
+    await expect(offer).toBeInViewport({ ratio: 1 });
+    await offer.press('Enter');
     await player.expectState({ instant });
   }
 });
