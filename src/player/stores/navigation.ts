@@ -16,7 +16,7 @@ export interface RunNavigation {
   readonly skipToEnding: () => void;
   /** Returns to the key moments. From an ending, it moves on if the run continues, and otherwise rewinds. */
   readonly prepareToPlay: () => void;
-  /** Limits the key moments to the part of the run that the article is about. */
+  /** Limits the key moments to the part of the run that the article is about, and goes to its start. */
   readonly limitEpisode: (limits: EpisodeLimits) => void;
   /** Skips ahead in an ongoing outage: first to one day after the first action, then one week. */
   readonly waitLonger: () => void;
@@ -86,7 +86,8 @@ export function createNavigation(viewStore: ViewStore, jump: ViewUpdater): RunNa
     prepareToPlay: () => prepareToPlay(viewStore),
     limitEpisode(limits) {
       const { cursor, narratedRun, notice } = $view.get();
-      show(cursor, { episode: firstEpisodeOf(narratedRun, limits), notice });
+      const episode = firstEpisodeOf(narratedRun, limits);
+      show(notice ? cursor : Math.max(cursor, episode?.resumedAt ?? 0), { episode, notice });
     },
     waitLonger() {
       const { cursor, narratedRun } = $view.get();

@@ -106,6 +106,19 @@ test.each([{ from: 60_000 }, { until: 120_000 }])(
   },
 );
 
+test('playback starts at the author’s "from", after one moment for everything earlier', () => {
+  const simulation = createTestSimulation('ccr-dial');
+  simulation.playScriptedRun('accept-the-loss');
+  const { execution } = simulation.$view.get().narratedRun;
+  simulation.limitEpisode({ from: 600_000 });
+  simulation.prepareToPlay();
+  const { cursor, episode, narratedRun } = simulation.$view.get();
+  expect(cursor).toBe(execution.run.actions[1]?.at);
+  expect(episode?.moments.filter(({ at }) => at < cursor)).toHaveLength(1);
+  expect(episode?.moments[1]?.at).toBe(cursor);
+  expect(narratedRun.execution).toBe(execution);
+});
+
 test('a second fault during an outage joins its moments and its clock', () => {
   const simulation = createTestSimulation();
   const [first] = perform(simulation, 'fail array');
