@@ -73,6 +73,16 @@ test('a wait of hours takes at most half of the timeline, and has a break mark',
   expect(breaks).toEqual([(failed + repaired) / 2]);
 });
 
+test('minutes that get about as much room as a labelled stretch of seconds have a break mark', () => {
+  const landmarks = [0, 17_000, 1_817_000, 1_820_000];
+  expect(scaleOf(landmarks, 1_820_000, false, landmarks).breaks).toEqual([917_000]);
+});
+
+test('a long run that is to scale has no break mark', () => {
+  const landmarks = [0, HOUR / 4, HOUR / 2];
+  expect(scaleOf(landmarks, 0.6 * HOUR).breaks).toEqual([]);
+});
+
 test('a long quiet time after the last moment leaves most of the width to the outage', () => {
   expect(scaleOf([31_000], 630_000).toPercent(31_000)).toBeGreaterThan(70);
 });
@@ -100,18 +110,17 @@ test('markers without labels keep their distance', async () => {
   );
 });
 
-test('each label has its width, a longer interval is never narrower, and break marks stay', async () => {
+test('each label has its width, and a longer interval is never narrower', async () => {
   await fc.assert(
     fc.property(arbitraryLandmarks, fc.nat(HOUR), fc.boolean(), (landmarks, tail, isOpenEnded) => {
       const end = Math.max(...landmarks) + tail;
-      const { toPercent, breaks } = scaleOf(landmarks, end, isOpenEnded, landmarks);
+      const { toPercent } = scaleOf(landmarks, end, isOpenEnded, landmarks);
       const widths = gapsOf([...landmarks.map(toPercent), 100]);
       expect(Math.min(...widths)).toBeGreaterThan(15.98);
       const byDuration = gapsOf(landmarks)
         .map((duration, index) => ({ duration, width: widths[index] ?? 0 }))
         .toSorted((a, b) => a.duration - b.duration);
       expect(Math.min(...gapsOf(byDuration.map(({ width }) => width)))).toBeGreaterThan(-0.03);
-      expect(breaks).toEqual(scaleOf(landmarks, end, isOpenEnded).breaks);
     }),
   );
 });
