@@ -14,6 +14,13 @@ test('the panel and the disk give the same percentage for a reseed', () => {
   expect(JSON.stringify(frame).match(/(?<=seeding:? )\d+%/gi)).toEqual(['46%', '46%']);
 });
 
+test('a node without a working storage path does not look like a healthy spare', () => {
+  const tonesAfter = (scenario: string) =>
+    frameAfter('5m', scenario, '0s cut NODE1.path-1').nodes.map(({ tone }) => tone);
+  expect(tonesAfter('scc-storage')).toEqual(['pending', 'online']);
+  expect(tonesAfter('two-of-each')).toEqual(['online', 'online']);
+});
+
 // The witness's sequence number keeps an outdated node out (KB 947713).
 test('a node that loses quorum keeps its own vote while the witness’s claimant restarts', () => {
   const { quorum, witness } = frameAfter(
