@@ -13,40 +13,65 @@ import { percent } from '../../shared/rendering/percent.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
 import { PictureFrame } from '../../shared/controls/CaseFrame.tsx';
 import { Slider } from '../../shared/controls/Slider.tsx';
-import { Arrow, Bar, Bracket, Text } from '../../shared/controls/plot/marks.tsx';
+import { Bar, Bracket, Text, Tick } from '../../shared/controls/plot/marks.tsx';
 import { useTextSettings } from '../../shared/controls/use-text-settings.ts';
 
-function YearStrip({ mtbf, outages }: UptimeYear): VNode {
-  const start = outages[Math.floor(outages.length / 5)]?.to ?? 0;
-  const end = start + mtbf / HOURS_PER_YEAR;
-  const { from = 0, to = 0 } = outages.findLast((outage) => outage.from < 0.8) ?? {};
-  const repair = (from + to) / 2;
+/** The magnified hours, and their place in the drawing. The outage starts after the first. */
+const LENS = { hours: 12, from: 0.14, to: 0.86, y: 98, height: 26 };
+
+const lensPlaceOf = (hour: number): number =>
+  LENS.from + ((LENS.to - LENS.from) * Math.min(hour, LENS.hours)) / LENS.hours;
+
+/** Magnifies the outage at `x`, always to the same scale, so that a shorter repair looks shorter. */
+function MagnifiedOutage({ x, mttr }: { readonly x: number; readonly mttr: number }): VNode {
+  const { hours, from, to, y, height } = LENS;
+  const outage = { from: lensPlaceOf(1), to: lensPlaceOf(1 + mttr) };
   return (
-    <svg class="plot" height="156">
-      <Text x={0} y={18} anchor="start">
-        Outages not to scale
-      </Text>
-      <g data-tone="online">
-        <Text x={(start + Math.min(1, end)) / 2} y={38}>
-          MTBF
-        </Text>
-        <Bracket from={start} to={end} y={46} depth={6} />
-        <Bar class="uptime-year" from={0} to={1} y={62} height={64} rx={8} />
-      </g>
-      <g data-tone="failed">
-        <Text x={repair} y={18}>
-          MTTR
-        </Text>
-        <Arrow x={repair} y={25} tip={53} />
-        {outages.map((outage, index) => (
-          <Bar key={index} class="uptime-outage" {...outage} y={57} height={74} />
+    <>
+      <svg y="70" width="100%" height={y - 70} viewBox="0 0 1 1" preserveAspectRatio="none">
+        <path class="uptime-lens" d={`M${x.toFixed(3)} 0L${to} 1H${from}z`} />
+      </svg>
+      <Text x={0.5} y={y - 5}>{`${hours} hours, magnified`}</Text>
+      <Bar class="uptime-year" {...{ from, to, y, height }} />
+      <Bar class="magnified-outage" {...outage} y={y} height={height} />
+      <g class="uptime-hours">
+        {Array.from({ length: hours - 1 }, (_, hour) => (
+          <Tick key={hour} x={lensPlaceOf(hour + 1)} y={y} length={6} />
         ))}
       </g>
-      {['Jan', 'Apr', 'Jul', 'Oct'].map((month, quarter) => (
-        <Text key={month} x={quarter / 4} y={148} anchor="start">
-          {month}
+      <g data-tone="failed">
+        <Bracket from={outage.from} to={outage.to} y={134} depth={-6} />
+        <Text x={(outage.from + outage.to) / 2} y={150}>
+          MTTR
         </Text>
+      </g>
+    </>
+  );
+}
+
+function YearStrip({ mtbf, mttr, outages }: UptimeYear): VNode {
+  const start = outages[Math.floor(outages.length / 5)]?.to ?? 0;
+  const end = start + mtbf / HOURS_PER_YEAR;
+  const middle = outages[Math.floor(outages.length / 2)];
+  return (
+    <svg class="plot" height="156">
+      <g data-tone="online">
+        <Text x={(start + Math.min(1, end)) / 2} y={16}>
+          MTBF
+        </Text>
+        <Bracket from={start} to={end} y={22} depth={6} />
+        <Bar class="uptime-year" from={0} to={1} y={35} height={32} rx={8} />
+      </g>
+      {outages.map((outage, index) => (
+        <Bar key={index} class="uptime-outage" {...outage} y={32} height={38} />
       ))}
+      <Text x={0} y={83} anchor="start">
+        Jan
+      </Text>
+      <Text x={1} y={83} anchor="end">
+        Dec
+      </Text>
+      {middle && <MagnifiedOutage x={middle.from} mttr={mttr} />}
     </svg>
   );
 }

@@ -40,10 +40,14 @@ test('A reader explores nines, recovery objectives and spares beside the text', 
     await expect(figure.locator('.uptime-outage')).toHaveCount(4);
     await scrollToReadingLine(page.locator('p:has([data-figure-id="uptime-strip"])').first());
     await expect(figure.getByRole('status')).toContainText('99.9%');
+    const magnifiedWidth = async () =>
+      Number.parseFloat((await figure.locator('.magnified-outage').getAttribute('width')) ?? '');
+    const widthOfAnHour = await magnifiedWidth();
     await figure.getByRole('slider', { name: 'MTBF' }).press('Home');
     await expect(figure.locator('.uptime-outage')).toHaveCount(52);
     await page.locator('[role="button"][data-figure-id="uptime-strip"]').first().press('Enter');
     await expect(figure.getByRole('status')).toContainText('4.38 hours');
+    expect(await magnifiedWidth()).toBeCloseTo(widthOfAnHour / 2);
   });
 
   await test.step('the failure stays under the pointer while it is dragged', async () => {
