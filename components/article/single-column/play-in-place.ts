@@ -7,7 +7,7 @@ const EDGE_PX = 4;
 /** With this much of its quiz in view below it, a player does not look like a dialog. */
 const QUIZ_IN_VIEW_PX = 96;
 
-/** Opens the panel of a player above its quiz, which `PlayerPanel.css` keeps closed until then. */
+/** Opens a panel that is closed until then, above a quiz or in the playground. */
 const IN_USE = 'data-in-use';
 
 /** Returns a figure's height with its panel open. An event log does not have to be in view. */
