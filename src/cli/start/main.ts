@@ -1,9 +1,11 @@
 // Builds and serves the site. start.mjs runs this file with the project's Node version.
 import { join } from 'node:path';
+import type { BuildProgress } from '#hosting';
 import { startStaticServer } from '../serve/static-server.ts';
 import { buildIfChanged, REUSE_MESSAGE } from '../tools/build-if-changed.ts';
 import { exitWithParent } from '../tools/exit-with-parent.ts';
 import { projectRoot, runTool } from '../tools/run-tool.ts';
+import { printBuildSteps } from './build-steps.ts';
 import { parseStartOptions } from './options.mjs';
 
 const PORTS_TO_TRY = 100;
@@ -18,8 +20,9 @@ async function start(): Promise<void> {
     throw new Error('Internal error: the options should already have been validated.');
 
   const buildResult = await buildIfChanged(() => {
-    console.log('Building the site …');
-    return runTool('astro', ['build']);
+    console.log('Building the site:');
+    const print = printBuildSteps(process.stdout);
+    return runTool('astro', ['build'], { onMessage: (message) => print(message as BuildProgress) });
   });
   if (buildResult.isReused) console.log(REUSE_MESSAGE);
   if (buildResult.code !== 0) {

@@ -23,6 +23,8 @@ interface ToolOptions {
   readonly folder?: string;
   /** Whether the program should use only CPU time that other programs leave idle. */
   readonly hasLowPriority?: boolean;
+  /** Receives what a Node program passes to `process.send`. */
+  readonly onMessage?: (message: unknown) => void;
 }
 
 /** A tool's exit code and its combined stdout and stderr. */
@@ -45,16 +47,18 @@ export function runTool(
 export async function runProgram(
   program: string,
   args: readonly string[],
-  { environment, folder = projectRoot, hasLowPriority }: ToolOptions = {},
+  { environment, folder = projectRoot, hasLowPriority, onMessage }: ToolOptions = {},
 ): Promise<ToolResult> {
   const subprocess = execa(program, args, {
     cwd: folder,
     stdin: 'ignore',
     all: true,
     reject: false,
+    ipc: onMessage !== undefined,
     // Captured output may be shown outside a terminal, so disable colour codes.
     env: { ASTRO_TELEMETRY_DISABLED: '1', NO_COLOR: '1', ...environment },
   });
+  if (onMessage) subprocess.nodeChildProcess.on('message', onMessage);
   if (hasLowPriority && subprocess.pid !== undefined)
     setPriority(subprocess.pid, constants.priority.PRIORITY_LOW);
   const { exitCode, all, shortMessage } = await subprocess;
