@@ -1,4 +1,5 @@
-import { matchesGlob, resolve } from 'node:path';
+import { resolve } from 'node:path';
+import picomatch from 'picomatch';
 import { expect, test } from 'vitest';
 import config from '../../vitest.config.ts';
 
@@ -11,5 +12,6 @@ test.each([
   ['reports/unit.json', false],
 ])('a change to %s reruns every test: %s', (file, expected) => {
   const triggers = config.test?.forceRerunTriggers ?? [];
-  expect(triggers.some((glob) => matchesGlob(resolve(file), glob))).toBe(expected);
+  // Vitest matches its triggers with this library and option.
+  expect(picomatch.isMatch(resolve(file), triggers, { dot: true })).toBe(expected);
 });

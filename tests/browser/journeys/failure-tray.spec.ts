@@ -1,7 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
+import { advanceClock, installClock } from '../support/clock.ts';
 import { ARTICLE_PATH, PlayerDriver } from '../support/player.ts';
-import { scrollToReadingLine, scrollWithGesture, waitUntilStill } from '../support/scrolling.ts';
+import { scrollToReadingLine, scrollWithGesture } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
 
 /** Two taps that are closer together count as one. */
@@ -192,33 +193,41 @@ test('The first tap after Skip opens the tray, and a phone shows one such button
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
+  await installClock(page);
   const { player, tile } = await open(page, ARTICLE_PATH);
   const opener = player.root.locator('[data-opens=actions]');
   const skip = player.root.locator('.pinned-controls .run-action');
   const action = page.locator('.do[data-try="pull-the-plug"]').first();
   await scrollToReadingLine(action);
+  await page.clock.pauseAt(Date.now() + 600_000);
   await action.press('Enter');
+  await advanceClock(page, 1_000);
   await skip.tap();
-  await page.waitForTimeout(DOUBLE_TAP_MS);
+  await advanceClock(page, DOUBLE_TAP_MS);
   await opener.tap();
   await tile('power-off NODE2').press('Enter');
   await expect(player.root.locator('.run-tray')).toBeVisible();
   await expect(opener).toHaveCount(1);
+  await advanceClock(page, 20_000);
   await player.expectState({ service: 'down', playing: false });
   await expect(opener).toHaveCount(1);
 });
 
 test('A late tap in the place of Skip leaves the result open @phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
+  await installClock(page);
   const { player, openTray, tile } = await open(page, ARTICLE_PATH);
   await scrollToReadingLine(page.locator('.do[data-try="pull-the-plug"]').first());
   await openTray();
+  await page.clock.pauseAt(Date.now() + 600_000);
   await tile('fail array').press('Enter');
   const skip = await player.root.locator('.pinned-controls .run-action').boundingBox();
   if (!skip) throw new Error('The run has no Skip button.');
   const repair = player.root.locator('.run-tray [data-suggests^="repair"]');
-  await expect(repair).toBeVisible();
+  // The tap comes just after the ending has appeared.
+  for (let elapsed = 0; elapsed < 20_000 && !(await repair.isVisible()); elapsed += 250)
+    await advanceClock(page, 250);
   await page.touchscreen.tap(skip.x + skip.width / 2, skip.y + skip.height / 2);
-  await waitUntilStill(page);
+  await advanceClock(page, 1_000);
   await expect(repair).toBeVisible();
 });

@@ -53,10 +53,11 @@ test('Hovering over a term shows its tooltip, which stays open under the pointer
   await expect(tip).toBeVisible();
   await page.mouse.move(0, 0);
   await expect(tip).toBeHidden();
-  await expect(quorum).toHaveAccessibleDescription(/./);
 
   await quorum.hover();
   await expect(tip).not.toHaveText(explanation);
+  await expect(tip).not.toBeEmpty();
+  await expect(quorum).toHaveAccessibleDescription(await tip.innerText());
   expect(requests, 'tips.json requests after the second tooltip').toHaveLength(1);
   await page.keyboard.press('Escape');
   await expect(tip).toBeHidden();

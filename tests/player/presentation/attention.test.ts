@@ -95,9 +95,13 @@ test.each([
   ['scr', ['0s purge-mailbox SG1', '5h suspend-copy SG1']],
 ])('in %s, no event of %j names a log before the numbers are revealed', (scenario, actions) => {
   const { plan, execution } = runOf(scenario, ...actions);
-  for (const event of execution.occurrences) {
-    if (layersOfEvent(plan, event).includes('shipping')) break;
-    const { text, why } = sentenceFor(plan, event);
-    expect(`${text} ${why}`).not.toMatch(/\blog \d/i);
-  }
+  const { occurrences } = execution;
+  const revealedAt = occurrences.findIndex((event) =>
+    layersOfEvent(plan, event).includes('shipping'),
+  );
+  const sentences = occurrences
+    .slice(0, revealedAt === -1 ? undefined : revealedAt)
+    .map((event) => sentenceFor(plan, event));
+  expect(sentences).not.toEqual([]);
+  for (const { text, why } of sentences) expect(`${text} ${why}`).not.toMatch(/\blog \d/i);
 });
