@@ -17,6 +17,7 @@
 # footerLinks:
 #   - { title: Contact, url: 'mailto:you@example.org' }
 # hiddenLinks: [playground, compare, troubleshoot] # In the header, footer and home page
+# omit: [author-guide, unused-embeds] # Leaves these pages out of the built site
 
 # tagline: The text after the name in the browser tab
 # description: A summary for search engines and feeds.

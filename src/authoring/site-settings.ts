@@ -103,6 +103,10 @@ export const SITE_SETTINGS_SCHEMA = strictMappingSchema('the settings file', {
     ),
     'The sections to leave out of the header, footer and home page: any of [playground, compare, troubleshoot]. Their pages are still published, and search still finds them',
   ],
+  omit: [
+    v.exactOptional(nonEmptyListSchema('kinds of page', oneOf(['author-guide', 'unused-embeds']))),
+    'The pages to leave out of the built site: any of [author-guide, unused-embeds]. An embedded page is used if its scenario is in content/scenarios or appears on a published page. The preview keeps every page',
+  ],
   tagline: [text, 'The text after the name in the title of the home page'],
   description: [text, 'A summary of the site for search engines and feeds'],
   heading: [text, 'The heading of the home page and of its share image'],

@@ -15,6 +15,7 @@ export function withDefaultSettings(settings: SiteSettings): CompleteSettings {
     headerLinks: [],
     footerLinks: [],
     hiddenLinks: [],
+    omit: [],
     ...settings,
   };
 }

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import type { AstroIntegration } from 'astro';
+import { omittedPagePaths } from '#authoring';
 import { homeUrlOf } from './urls.ts';
 import { xmlElement, xmlDocument } from './feeds.ts';
 
@@ -34,7 +35,8 @@ export function sitemapIntegration(): AstroIntegration {
         const redirectPaths = (assets.get('/[...moved]') ?? []).map(({ href }) =>
           decodeURI(href.slice(dir.href.length - 1)).replace(/index\.html$/, ''),
         );
-        writeFileSync(new URL('sitemap.xml', dir), renderSitemap(paths, home, redirectPaths));
+        const excluded = [...redirectPaths, ...omittedPagePaths()];
+        writeFileSync(new URL('sitemap.xml', dir), renderSitemap(paths, home, excluded));
       },
     },
   };
