@@ -1,3 +1,4 @@
+import { isCausedByAction } from '../core/kernel/rule.ts';
 import { defineLogOnlyMessage, defineUndetectedFaultMessage } from '../handlers.ts';
 import { getOrThrow, getById } from '../core/kernel/lookup.ts';
 import { standsForSite, type ResolvedStoragePath, type Plan } from '../core/scenario/plan.ts';
@@ -93,22 +94,26 @@ function describeWitnessAction(plan: Plan, action: 'fail' | 'repair'): EventMess
 
 export const hardwareEventMessages = {
   'node-powered-off': defineUndetectedFaultMessage(({ values, rule, why }, plan) => ({
-    ...(rule === null ? you('power off', values.node) : { text: `${values.node} loses power` }),
+    ...(isCausedByAction({ rule })
+      ? you('power off', values.node)
+      : { text: `${values.node} loses power` }),
     headline: fault(
       standsForSite(plan, values.node)
         ? 'the main site is destroyed'
         : happensTo(values.node, 'loses power', 'lose power'),
     ),
     why:
-      (rule === null ? '' : `${why || `${values.node} has no working power feed.`} `) +
+      (isCausedByAction({ rule }) ? '' : `${why || `${values.node} has no working power feed.`} `) +
       (plan.quorum
         ? 'A server that loses power sends no warning. Other cluster members can detect the failure only after several heartbeats fail to arrive.'
         : 'When a server loses power, everything on it stops without a clean shutdown.'),
   })),
   'node-powered-on': ({ values, rule }) => ({
-    ...(rule === null ? you('power on', values.node) : { text: `${values.node} starts to boot` }),
+    ...(isCausedByAction({ rule })
+      ? you('power on', values.node)
+      : { text: `${values.node} starts to boot` }),
     headline:
-      rule === null || rule === 'power-returns'
+      isCausedByAction({ rule }) || rule === 'power-returns'
         ? repair(happensTo(values.node, 'is powered on', 'are powered on'))
         : undefined,
     why:

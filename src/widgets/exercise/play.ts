@@ -1,6 +1,7 @@
 import {
   execute,
   getById,
+  isCausedByAction,
   planOf,
   withServerNames,
   type Execution,
@@ -78,7 +79,7 @@ function describeScheduled(
   return execution.occurrences
     .filter(
       (event) =>
-        event.rule === null &&
+        isCausedByAction(event) &&
         actions.some(({ at, action }) => at === event.at && action.part === event.subject),
     )
     .map((event) => ({

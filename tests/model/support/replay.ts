@@ -1,8 +1,14 @@
-import { execute, type Execution, type SimulationEvent, type TimedAction } from '#model';
+import {
+  execute,
+  isCausedByAction,
+  type Execution,
+  type SimulationEvent,
+  type TimedAction,
+} from '#model';
 
 /** Maps the ID of each event that an action caused directly to that action. */
 function actionsByEventId(execution: Execution): ReadonlyMap<number, TimedAction> {
-  const actionEvents = execution.occurrences.filter(({ rule }) => rule === null);
+  const actionEvents = execution.occurrences.filter(isCausedByAction);
   const acceptedActions = withoutRefused(execution);
   if (acceptedActions.length !== actionEvents.length) {
     throw new Error(

@@ -1,6 +1,6 @@
 // The endings of runs in which the obvious step, claim or cause would be wrong.
 import { expect, test } from 'vitest';
-import { HOUR, MINUTE } from '#model';
+import { HOUR, isCausedByAction, MINUTE } from '#model';
 import { needsAdministrator, runCostAt } from '#presentation';
 import { restOf } from './support/designs.ts';
 import { afterRepairs, followButton, play, press, startOf } from './support/playthrough.ts';
@@ -148,7 +148,7 @@ test('a DAG’s status counts the copies that are down before those that are beh
 // TechNet bb738132: the source's database is dismounted before the target is activated.
 test('a source that is only cut off is dismounted before the standby copy is activated', () => {
   const { run } = play('all-faults-scr', 'network-cable');
-  const actions = run.execution.occurrences.filter(({ rule }) => rule === null);
+  const actions = run.execution.occurrences.filter(isCausedByAction);
   expect(actions.slice(-2).map(({ kind }) => kind)).toEqual([
     'resource-taken-offline',
     'activation-started',

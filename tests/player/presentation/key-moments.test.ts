@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { loadBuiltInScenario } from '#authoring';
-import { actionsOfScriptedRun, planOf } from '#model';
+import { actionsOfScriptedRun, isCausedByAction, planOf } from '#model';
 import {
   explainKeyMoment,
   keyMomentsOf,
@@ -17,7 +17,9 @@ import { SAMPLE_RUNS } from './support/sample-runs.ts';
 test('every action has a headline, and every headline is short and in the third person', () => {
   for (const { plan, execution } of SAMPLE_RUNS) {
     const { occurrences: events } = execution;
-    expect(events.filter((event) => event.rule === null && !headlineOf(plan, event))).toEqual([]);
+    expect(events.filter((event) => isCausedByAction(event) && !headlineOf(plan, event))).toEqual(
+      [],
+    );
     events.flatMap((event) => clausesOf(plan, [event])).forEach(expectShortHeadline);
   }
 });

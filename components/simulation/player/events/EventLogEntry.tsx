@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { VNode } from 'preact';
-import type { Instant, SimulationEvent } from '#model';
+import { isCausedByAction, type Instant, type SimulationEvent } from '#model';
 import { causeChainOf, describeElapsedTime, sentenceFor, type NarratedRun } from '#presentation';
 import { withNonBreakingUnits } from '../../diagram/non-breaking-units.ts';
 
@@ -13,7 +13,7 @@ function EventCauses({ narratedRun, event }: EventCausesProps): VNode | null {
   const { plan, execution, firstActionAt } = narratedRun;
   const chain = causeChainOf(execution.occurrences, event.id).slice(0, -1);
   if (chain.length === 0) {
-    if (event.rule !== null) return null;
+    if (!isCausedByAction(event)) return null;
     return <p>You triggered this event.</p>;
   }
   return (
@@ -62,7 +62,7 @@ export function EventLogEntry(props: EventLogEntryProps): VNode {
   const [open, setOpen] = useState(false);
   const { plan, firstActionAt } = narratedRun;
   const { text, why } = sentenceFor(plan, event);
-  const isUserAction = event.rule === null;
+  const isUserAction = isCausedByAction(event);
   return (
     <li
       class="log-entry"

@@ -1,4 +1,4 @@
-import type { Instant } from '#model';
+import { isCausedByAction, type Instant } from '#model';
 import {
   logLevelOf,
   mergeStartupSteps,
@@ -56,7 +56,7 @@ function firstReactionAt({ plan, execution }: NarratedRun, { from }: TimelineSte
     (event) =>
       event.at > from &&
       event.because.some((id) => (events[id]?.at ?? 0) >= from) &&
-      event.rule !== null &&
+      !isCausedByAction(event) &&
       logLevelOf(plan, event) === 'decision',
   );
   return reaction?.at ?? Infinity;

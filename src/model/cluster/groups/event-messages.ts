@@ -1,3 +1,4 @@
+import { isCausedByAction } from '../../core/kernel/rule.ts';
 import { getOrThrow } from '../../core/kernel/lookup.ts';
 import {
   byAdministrator,
@@ -130,7 +131,7 @@ export const groupEventMessages = {
   'move-started': {
     windowsEventIds: eventIdsUnlessOffline(1203),
     describe: ({ values, rule }, plan) =>
-      rule === null
+      isCausedByAction({ rule })
         ? {
             ...you('move', `${groupName(plan, values.group)} to ${values.to}`),
             headline: byAdministrator(`moves ${groupName(plan, values.group)} to ${values.to}`),

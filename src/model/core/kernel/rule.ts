@@ -168,6 +168,9 @@ export interface EventReason {
   readonly why?: string;
 }
 
+/** True for the direct effect of an action, which no rule decides. */
+export const isCausedByAction = ({ rule }: Pick<EventReason, 'rule'>): boolean => rule === null;
+
 /** Returns the `EventReason` for an event that a user action caused directly, without a rule. */
 export function eventReasonForUserAction(...causes: readonly Cause[]): EventReason {
   return { because: causeIdsOf(...causes), rule: null };

@@ -1,4 +1,4 @@
-import type { EventKind, Plan, SimulationEvent } from '#model';
+import { isCausedByAction, type EventKind, type Plan, type SimulationEvent } from '#model';
 
 /** The events whose subject is a whole group or storage group, but that change one of its parts. */
 const CHANGED_PARTS: Readonly<Partial<Record<EventKind, readonly string[]>>> = {
@@ -25,8 +25,8 @@ export function namesOfEvent(
   { kind, subject, values, rule }: SimulationEvent,
 ): readonly string[] {
   const subjects = CHANGED_PARTS[kind] ?? namesOfComponent(plan, subject);
-  // The reader's own actions have no rule, and no node performs them.
-  if (rule === null || plan.nodes.length === 1) return subjects;
+  // No node performs the reader's own actions.
+  if (isCausedByAction({ rule }) || plan.nodes.length === 1) return subjects;
   // The first name is highlighted. A sentence about two nodes starts with the one that acted.
   if ('by' in values && plan.nodeOf[values.by])
     return plan.nodeOf[subject] ? [values.by, ...subjects] : [...subjects, values.by];

@@ -1,4 +1,4 @@
-import type { SimulationEvent } from '#model';
+import { isCausedByAction, type SimulationEvent } from '#model';
 import type { NarratedRun } from './narrated-run.ts';
 
 /** Returns a key that is equal for repeats of one retry step, or null for any other event. */
@@ -20,7 +20,7 @@ export function repeatedRetriesOf({
   const shown = new Set<string>();
   const repeats = timeline.moments.map(({ id }) => {
     const event = execution.occurrences[id];
-    if (event?.rule === null) shown.clear();
+    if (event && isCausedByAction(event)) shown.clear();
     const retry = event && retryKeyOf(event);
     if (!retry) return false;
     const isRepeat = shown.has(retry);

@@ -2,6 +2,7 @@
 // an article shows while the reader only scrolls, use each event's third-person headline instead.
 import {
   describeList,
+  isCausedByAction,
   withServerNames,
   sentenceCase,
   type Execution,
@@ -56,8 +57,8 @@ export function inThirdPerson<Narrated extends Caption>(
   caption: Narrated,
 ): Narrated {
   const event = occurrences[caption.id];
-  if (event?.rule !== null) return caption;
-  const actions = occurrences.filter(({ at, rule }) => rule === null && at === event.at);
+  if (!event || !isCausedByAction(event)) return caption;
+  const actions = occurrences.filter((other) => isCausedByAction(other) && other.at === event.at);
   return {
     ...caption,
     text: withServerNames(plan, sentenceCase(plan, describeInThirdPerson(plan, actions))),

@@ -1,5 +1,6 @@
 import {
   getGroupState,
+  isCausedByAction,
   partitionOf,
   isReportedAsJoining,
   forEachStateChange,
@@ -160,7 +161,7 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
     owners.change(ownerOf(plan, world), at);
     for (const { id, lane } of lanes) lane.change(nodeActivityOf(plan, world, id), at);
   });
-  const actionTimes = events.filter(({ rule }) => rule === null).map(({ at }) => at);
+  const actionTimes = events.filter(isCausedByAction).map(({ at }) => at);
   const intervals = stepKinds.end(to).map(({ value, ...when }) => ({ key: value, ...when }));
   const steps = mergeIntervalsIntoSteps(intervals, actionTimes);
   return {

@@ -1,5 +1,11 @@
 // Finds the actions and faults behind an event, from the causes that the model has recorded.
-import { standsForSite, traitsOf, type SimulationEvent, type TimedAction } from '#model';
+import {
+  isCausedByAction,
+  standsForSite,
+  traitsOf,
+  type SimulationEvent,
+  type TimedAction,
+} from '#model';
 import { causeChainOf } from '../../narration/cause-chain.ts';
 import { failedSiteOf } from '../../narration/site-names.ts';
 import type { Fault } from '../../recovery/faults.ts';
@@ -8,7 +14,7 @@ import type { Statement } from '../statement.ts';
 import type { RunState } from './run-state.ts';
 
 const actionEventsAt = ({ situation }: RunState, at: number): readonly SimulationEvent[] =>
-  situation.events.filter((event) => event.rule === null && event.at === at);
+  situation.events.filter((event) => isCausedByAction(event) && event.at === at);
 
 /** Returns the actions among the direct and indirect causes of an event, in order. */
 export function actionsBehind(state: RunState, { id }: SimulationEvent): readonly TimedAction[] {
@@ -27,7 +33,7 @@ export const faultsBehind = (
   event: SimulationEvent | undefined,
 ): readonly Fault[] =>
   (event ? causeChainOf(events, event.id) : [])
-    .filter(({ rule }) => rule === null)
+    .filter(isCausedByAction)
     .flatMap(({ subject }) => faults.find(({ part }) => part === subject) ?? []);
 
 /** States the failures among some actions, if there are any. */

@@ -1,5 +1,5 @@
 // The reason why the service is down.
-import { cableId, databaseCopiesOf, getOrThrow, isMounted, verbOf } from '#model';
+import { cableId, databaseCopiesOf, getOrThrow, isCausedByAction, isMounted, verbOf } from '#model';
 import { hostNodeOf } from '../../outcome/service-state.ts';
 import { isPartial, type Fault } from '../../recovery/faults.ts';
 import { faultsRepairedBy, type Recovery } from '../../recovery/recovery-actions.ts';
@@ -109,7 +109,7 @@ function storageObstacleOf(situation: Situation, fault: Fault): Statement {
 function offlinePartOf({ plan, events }: Situation, fault: Fault): Statement {
   const { part } = fault;
   const { kind } = getOrThrow(plan.parts, part);
-  const action = events.findLast(({ rule }) => rule === null);
+  const action = events.findLast(isCausedByAction);
   if (action?.kind.endsWith('taken-offline')) return { id: 'taken-offline', part: action.subject };
   if (action && !plan.quorum && isProcessFault(action))
     return { id: 'no-cluster', part: action.subject };

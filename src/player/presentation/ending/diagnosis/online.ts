@@ -1,4 +1,5 @@
 // The diagnosis of a run whose service is online.
+import { isCausedByAction } from '#model';
 import { namesOfComponent } from '../../attention/event-names.ts';
 import { layersOfEvent, layersOfPart } from '../../attention/layers.ts';
 import { deletedMailboxesOf } from '../../outcome/data-at-risk.ts';
@@ -68,7 +69,9 @@ export function layersOf(
   { situation: { plan }, recent }: RunState,
   fault?: Fault,
 ): Diagnosis['layers'] {
-  const events = recent.filter(({ rule, kind }) => rule === null || kind === 'copy-restored');
+  const events = recent.filter(
+    (event) => isCausedByAction(event) || event.kind === 'copy-restored',
+  );
   return [
     ...(fault ? layersOfPart(plan, fault.part) : []),
     ...events.flatMap((event) => layersOfEvent(plan, event)),

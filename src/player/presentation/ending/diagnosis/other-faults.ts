@@ -1,5 +1,5 @@
 // The faults that an ending's headline and cause leave out.
-import type { FaultKind } from '#model';
+import { isCausedByAction, type FaultKind } from '#model';
 import { firstOfEachPart, type Fault } from '../../recovery/faults.ts';
 import { isPoweredOff } from '../../recovery/sites.ts';
 import { isActiveStorage } from '../../recovery/storage-roles.ts';
@@ -45,7 +45,7 @@ export function otherFaultsIn(
     (fault) =>
       !CONSEQUENCES.has(fault.kind) &&
       !stated.includes(groupOf(fault)) &&
-      events.some(({ rule, subject }) => rule === null && subject === fault.part),
+      events.some((event) => isCausedByAction(event) && event.subject === fault.part),
   );
 }
 
