@@ -1,4 +1,4 @@
-import { currentAlternativeRun, type Plan } from '#model';
+import { currentBranch, type Plan } from '#model';
 import { failureResultOf, soleFailureOf, type FailureResult } from '#presentation';
 import { endingOf, isAtEnding } from './ending.ts';
 import { repeatOfStartFrom } from './normal-operation.ts';
@@ -14,7 +14,7 @@ export function createFailureResults({ $view }: ViewStore): FailureResults {
   const resultsByPlan = new WeakMap<Plan, Map<string, FailureResult>>();
   $view.listen((view) => {
     const { narratedRun: run, cursor, history } = view;
-    if (!isAtEnding(view) || currentAlternativeRun(history).isLoadedByArticle) return;
+    if (!isAtEnding(view) || currentBranch(history).isLoadedByArticle) return;
     // At any other time, the current log holds other changes.
     const startedAt = (run.firstActionAt ?? 0) - 1;
     const action = repeatOfStartFrom(run, startedAt) === startedAt && soleFailureOf(run, cursor);

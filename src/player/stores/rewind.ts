@@ -1,5 +1,5 @@
 import {
-  currentAlternativeRun,
+  currentBranch,
   formatAction,
   type Instant,
   type Milliseconds,
@@ -22,7 +22,7 @@ export function hasWatched(
   actions: readonly TimedAction[],
   at: Instant,
 ): boolean {
-  const watched = currentAlternativeRun(history);
+  const watched = currentBranch(history);
   const elapsed = at - startOf(actions);
   return (
     !watched.isLoadedByArticle &&

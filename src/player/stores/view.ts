@@ -1,6 +1,6 @@
 import { atom, type ReadableAtom } from 'nanostores';
 import {
-  currentAlternativeRun,
+  currentBranch,
   createRunHistory,
   markViewedUpToTime,
   type RunHistory,
@@ -69,7 +69,7 @@ function captionOf(
     return { id, at, happened: eventAt, text: headline, why: '', names: partNames };
   }
   const caption = moment ? explainKeyMoment(narratedRun, moment) : frame.narratedEvent;
-  return caption && currentAlternativeRun(history).isLoadedByArticle
+  return caption && currentBranch(history).isLoadedByArticle
     ? inThirdPerson(narratedRun.execution, caption)
     : caption;
 }
@@ -88,12 +88,12 @@ function viewOf(source: ViewSource, at: Instant): SimulationView {
     frame: { ...frame, narratedEvent: captionOf({ ...source, episode }, frame) },
     world: narratedRun.worldAt(cursor),
     history,
-    seenUntil: currentAlternativeRun(history).seenUntil,
+    seenUntil: currentBranch(history).seenUntil,
   };
 }
 
 function sourceOf(history: RunHistory, change: ViewUpdate = {}): ViewSource {
-  const narratedRun = change.narratedRun ?? narrateRun(currentAlternativeRun(history));
+  const narratedRun = change.narratedRun ?? narrateRun(currentBranch(history));
   const episode = change.episode ?? firstEpisodeOf(narratedRun);
   return { history, narratedRun, episode, narration: 'summary', notice: '' };
 }

@@ -2,11 +2,11 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   addActions,
-  currentAlternativeRun,
+  currentBranch,
   createRunHistory,
   planOf,
   markViewedUpToTime,
-  selectAlternativeRun,
+  selectBranch,
   type Action,
   type RunHistory,
 } from '#model';
@@ -21,18 +21,18 @@ function act(history: RunHistory, cursor: number, action: Action = cut): RunHist
   return addActions(history, cursor, { at: cursor + 1, action });
 }
 
-test('an action added without rewinding extends the current run instead of starting an alternative run', () => {
+test('an action added without rewinding extends the current run instead of starting a branch', () => {
   const history = act(markViewedUpToTime(emptyHistory, 50), 50);
   expect(history.branches).toHaveLength(1);
-  expect(currentAlternativeRun(history).actions).toEqual([{ at: 51, action: cut }]);
+  expect(currentBranch(history).actions).toEqual([{ at: 51, action: cut }]);
 });
 
-test('an action added after rewinding starts an alternative run and keeps the original run', () => {
+test('an action added after rewinding starts a branch and keeps the original run', () => {
   const first = markViewedUpToTime(act(emptyHistory, 0), 100);
   const second = act(first, 40, powerOff);
   expect(second.branches).toHaveLength(2);
   expect(second.branches[0]).toEqual(first.branches[0]);
-  expect(currentAlternativeRun(second)).toEqual({
+  expect(currentBranch(second)).toEqual({
     plan,
     actions: [
       { at: 1, action: cut },
@@ -51,12 +51,12 @@ test('a new action replaces later actions that playback has not yet reached', ()
   };
   const history = act(rewound, 20, powerOff);
   expect(history.branches).toHaveLength(1);
-  expect(currentAlternativeRun(history).actions.map(({ at }) => at)).toEqual([1, 21]);
+  expect(currentBranch(history).actions.map(({ at }) => at)).toEqual([1, 21]);
 });
 
 test('actions keep the order in which they were added', () => {
   const history = act(act(emptyHistory, 10, cut), 11, powerOff);
-  expect(currentAlternativeRun(history).actions.map(({ action }) => action)).toEqual([
+  expect(currentBranch(history).actions.map(({ action }) => action)).toEqual([
     cut,
     powerOff,
   ]);
@@ -64,8 +64,8 @@ test('actions keep the order in which they were added', () => {
 
 test('rewinding remembers the latest time viewed, and selecting a run that does not exist throws', () => {
   const history = markViewedUpToTime(markViewedUpToTime(emptyHistory, 90), 30);
-  expect(currentAlternativeRun(history).seenUntil).toBe(90);
-  expect(() => selectAlternativeRun(history, 1)).toThrow(RangeError);
+  expect(currentBranch(history).seenUntil).toBe(90);
+  expect(() => selectBranch(history, 1)).toThrow(RangeError);
 });
 
 test('no sequence of actions and rewinds discards a run that the reader has already viewed', async () => {
@@ -81,10 +81,10 @@ test('no sequence of actions and rewinds discards a run that the reader has alre
       for (const { kind, at } of moves) {
         if (kind === 'look') history = markViewedUpToTime(history, at);
         else if (kind === 'act') {
-          const cursor = Math.min(at, currentAlternativeRun(history).seenUntil);
+          const cursor = Math.min(at, currentBranch(history).seenUntil);
           history = act(history, cursor);
-        } else if (at < history.branches.length) history = selectAlternativeRun(history, at);
-        const { actions, seenUntil } = currentAlternativeRun(history);
+        } else if (at < history.branches.length) history = selectBranch(history, at);
+        const { actions, seenUntil } = currentBranch(history);
         const viewedActions = actions.filter((action) => action.at <= seenUntil);
         viewedRuns.push({ actions: JSON.stringify(viewedActions), until: seenUntil });
       }

@@ -3,23 +3,23 @@ import type { TimedAction } from './actions/types.ts';
 import type { Plan } from '../core/scenario/plan.ts';
 import type { Run } from './execute.ts';
 
-/** One alternative timeline of the simulation, built from the user's actions. */
-export interface AlternativeRun extends Run {
+/** One of the runs that the reader has tried. */
+export interface Branch extends Run {
   /** The latest time that the reader has viewed. */
   readonly seenUntil: Instant;
-  /** The timeline that this one forked from and when, or null if it starts from the beginning. */
+  /** The branch that this one forked from and when, or null if it starts from the beginning. */
   readonly forkPoint: { readonly branch: number; readonly at: Instant } | null;
   /** True if the article loaded this run and the reader has not acted on it yet. */
   readonly isLoadedByArticle?: true;
 }
 
-/** All the alternative timelines (branches) that the user has tried. Viewed ones are kept. */
+/** All the branches of a simulation. Viewed ones are kept. */
 export interface RunHistory {
-  readonly branches: readonly AlternativeRun[];
+  readonly branches: readonly Branch[];
   readonly current: number;
 }
 
-function branchFromStart({ plan, actions }: Run): AlternativeRun {
+function branchFromStart({ plan, actions }: Run): Branch {
   return { plan, actions, seenUntil: plan.scenario.start, forkPoint: null };
 }
 
@@ -27,22 +27,22 @@ export function createRunHistory(plan: Plan): RunHistory {
   return { branches: [branchFromStart({ plan, actions: [] })], current: 0 };
 }
 
-export function currentAlternativeRun({ branches, current }: RunHistory): AlternativeRun {
+export function currentBranch({ branches, current }: RunHistory): Branch {
   const branch = branches[current];
   if (!branch) throw new Error(`branch ${current} does not exist`);
   return branch;
 }
 
-function replaceCurrent(history: RunHistory, branch: AlternativeRun): RunHistory {
+function replaceCurrent(history: RunHistory, branch: Branch): RunHistory {
   return { ...history, branches: history.branches.with(history.current, branch) };
 }
 
-function addBranch({ branches }: RunHistory, branch: AlternativeRun): RunHistory {
+function addBranch({ branches }: RunHistory, branch: Branch): RunHistory {
   return { branches: [...branches, branch], current: branches.length };
 }
 
 export function markViewedUpToTime(history: RunHistory, instant: Instant): RunHistory {
-  const branch = currentAlternativeRun(history);
+  const branch = currentBranch(history);
   if (instant <= branch.seenUntil) return history;
   return replaceCurrent(history, { ...branch, seenUntil: instant });
 }
@@ -56,7 +56,7 @@ export function addActions(
   cursor: Instant,
   ...actions: readonly TimedAction[]
 ): RunHistory {
-  const { isLoadedByArticle, ...branch } = currentAlternativeRun(history);
+  const { isLoadedByArticle, ...branch } = currentBranch(history);
   const kept = branch.actions.filter(({ at }) => at <= cursor);
   const next = { ...branch, actions: [...kept, ...actions], seenUntil: cursor };
   if (isLoadedByArticle || branch.seenUntil <= cursor) return replaceCurrent(history, next);
@@ -64,7 +64,7 @@ export function addActions(
 }
 
 /** Starts a new timeline from the beginning, replacing the current timeline if that is unused. */
-export function startAlternativeRun(
+export function startBranch(
   history: RunHistory,
   run: Run,
   isLoadedByArticle = false,
@@ -73,13 +73,13 @@ export function startAlternativeRun(
     ...branchFromStart(run),
     ...(isLoadedByArticle && { isLoadedByArticle }),
   };
-  const currentBranch = currentAlternativeRun(history);
-  const isUntouched = currentBranch.isLoadedByArticle || currentBranch.actions.length === 0;
+  const current = currentBranch(history);
+  const isUntouched = current.isLoadedByArticle || current.actions.length === 0;
   return isUntouched ? replaceCurrent(history, branch) : addBranch(history, branch);
 }
 
 /** Switches to another alternative timeline. Throws `RangeError` if it does not exist. */
-export function selectAlternativeRun(history: RunHistory, branch: number): RunHistory {
+export function selectBranch(history: RunHistory, branch: number): RunHistory {
   if (!history.branches[branch]) throw new RangeError(`branch ${branch} does not exist`);
   return { ...history, current: branch };
 }
