@@ -16,7 +16,7 @@ import {
 } from '#model';
 import { partitionHostingGroup, type DisplayStatus, type Frame } from '#presentation';
 
-export interface ClusterState {
+export interface InspectedCluster {
   readonly plan: Plan;
   readonly world: World;
   readonly frame: Frame;
@@ -38,9 +38,9 @@ interface Check {
   readonly command?: string;
   readonly needs?: 'cluster' | 'passive copy' | 'disks';
   readonly headings?: readonly string[];
-  readonly run: (state: ClusterState) => readonly Finding[];
+  readonly run: (state: InspectedCluster) => readonly Finding[];
   /** Returns a remark of the simulator's, to follow the output. */
-  readonly note?: (state: ClusterState) => string | undefined;
+  readonly note?: (state: InspectedCluster) => string | undefined;
 }
 
 type Status = Pick<Finding, 'status' | 'tone'>;
@@ -64,7 +64,7 @@ function nodeStatus(node: Node): Status {
  * True if the Cluster Group's owner has no public network, where its IP address fails (KB 914458).
  * Scenarios can leave that resource out, so the model does not report it.
  */
-function hasClusterAddressFailed({ plan, world, frame }: ClusterState): boolean {
+function hasClusterAddressFailed({ plan, world, frame }: InspectedCluster): boolean {
   const group = plan.quorum?.group;
   if (!group || group.resources.some(({ type }) => type === 'ip-address')) return false;
   const { owner } = getGroupState(partitionHostingGroup(plan, world, group), group);
@@ -72,7 +72,7 @@ function hasClusterAddressFailed({ plan, world, frame }: ClusterState): boolean 
   return isMember(node) && !isConnectedToNetwork(plan, world, node, frame.publicNetwork.id).holds;
 }
 
-function checkGroup(cluster: ClusterState, group: ResolvedResourceGroup): Finding {
+function checkGroup(cluster: InspectedCluster, group: ResolvedResourceGroup): Finding {
   const { plan, world } = cluster;
   const partition = partitionHostingGroup(plan, world, group);
   const owner = getGroupState(partition, group).owner.value;
@@ -88,7 +88,7 @@ function checkGroup(cluster: ClusterState, group: ResolvedResourceGroup): Findin
   return { ...row, ...(states.includes('online') ? doubtful('Partially Online') : bad('Offline')) };
 }
 
-function checkInterfaces({ plan, world }: ClusterState): Finding[] {
+function checkInterfaces({ plan, world }: InspectedCluster): Finding[] {
   return world.nodes.flatMap((node) =>
     plan.scenario.networks.map(({ id }) => {
       const link = isConnectedToNetwork(plan, world, node, id).holds ? good('Up') : bad('Failed');
@@ -102,7 +102,7 @@ function checkInterfaces({ plan, world }: ClusterState): Finding[] {
 }
 
 /** A disk's health is known only if a running server can reach its array. */
-function checkStorage({ plan, world }: ClusterState): Finding[] {
+function checkStorage({ plan, world }: InspectedCluster): Finding[] {
   const servers = world.nodes.filter(isUp);
   return plan.scenario.arrays.flatMap(({ name }, array) => {
     const connected = servers.filter(
@@ -136,7 +136,7 @@ function checkStorage({ plan, world }: ClusterState): Finding[] {
   });
 }
 
-function checkCopy({ frame: { copy } }: ClusterState): Finding[] {
+function checkCopy({ frame: { copy } }: InspectedCluster): Finding[] {
   if (!copy) return [];
   const { group: part, status, copyQueueLength, replayQueueLength, hasPassiveCopy } = copy;
   const summary = status === 'Healthy' ? good : status === 'Failed' ? bad : doubtful;
@@ -206,7 +206,7 @@ export const CHECKS: Readonly<Record<CheckId, Check>> = {
 };
 
 /** Returns the output of a check, which is empty if no server can answer. */
-export function runCheck(id: CheckId, state: ClusterState): readonly Finding[] {
+export function runCheck(id: CheckId, state: InspectedCluster): readonly Finding[] {
   const { needs, run } = CHECKS[id];
   return state.world.nodes.some(needs === 'cluster' ? isMember : isUp) ? run(state) : [];
 }

@@ -7,15 +7,17 @@ import {
   type ResourceState,
 } from '#model';
 import { partitionHostingGroup } from '#presentation';
-import { isMember, runCheck, type ClusterState } from './checks.ts';
+import { isMember, runCheck, type InspectedCluster } from './checks.ts';
 import { formatList } from './command-output.ts';
 
-export const ownerOfGroup = ({ plan, world }: ClusterState, group: ResolvedResourceGroup): string =>
-  getGroupState(partitionHostingGroup(plan, world, group), group).owner.value;
+export const ownerOfGroup = (
+  { plan, world }: InspectedCluster,
+  group: ResolvedResourceGroup,
+): string => getGroupState(partitionHostingGroup(plan, world, group), group).owner.value;
 
 /** Returns a group's resources in alphabetical order, each with its state. */
 export function resourceStatesOf(
-  { plan, world }: ClusterState,
+  { plan, world }: InspectedCluster,
   group: ResolvedResourceGroup,
 ): readonly (ResolvedResource & { readonly state: ResourceState })[] {
   const partition = partitionHostingGroup(plan, world, group);
@@ -29,7 +31,7 @@ export function resourceStatesOf(
  * assumed to be operational, because it is still a member and can be the active node.
  */
 export function mailboxServerStatus(
-  cluster: ClusterState,
+  cluster: InspectedCluster,
   resourceNameOf = ({ name }: ResolvedResource): string => name,
 ): string {
   const { plan, world } = cluster;

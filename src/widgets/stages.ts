@@ -1,10 +1,10 @@
 // What a widget supplies so that a walkthrough can show its procedures.
 import type { Scenario } from '#model';
 import type { DiagramParts, DisplayStatus } from '#presentation';
-import type { ClusterState } from './checks.ts';
+import type { InspectedCluster } from './checks.ts';
 
 /** The state that a walkthrough draws. Checks read the same state, so their output agrees with the diagram. */
-export interface WalkthroughState extends ClusterState {
+export interface WalkthroughState extends InspectedCluster {
   /** Replaces the state of the service in the status band. */
   readonly status?: { readonly tone: DisplayStatus; readonly headline: string };
   /** The `data-part` or `data-term` of each element to highlight. */

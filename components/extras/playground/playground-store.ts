@@ -8,7 +8,7 @@ import {
   parsePlaygroundLink,
   quoted,
   validated,
-  type ClusterState,
+  type OwnClusterState,
   type DesignState,
   type PlaygroundState,
 } from '#widgets/playground-link/index.ts';
@@ -66,7 +66,7 @@ interface PreparedState extends Pick<PlaygroundView, 'state' | 'scenario'> {
   readonly analysis: AnalysisRequest | null;
 }
 
-function prepareCluster(state: ClusterState, { defaults }: SiteData): PreparedState {
+function prepareCluster(state: OwnClusterState, { defaults }: SiteData): PreparedState {
   const cluster = validated(state.cluster);
   return {
     state: { ...state, cluster },

@@ -4,7 +4,7 @@ import type { NodeView } from '#presentation';
 import {
   runCheck,
   type CheckId,
-  type ClusterState,
+  type InspectedCluster,
   type Finding,
 } from '#widgets/exercise/index.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
@@ -19,7 +19,7 @@ interface Knowledge extends Pick<Finding, 'tone'> {
   readonly isChecked: boolean;
 }
 
-interface Inspection extends ClusterState {
+interface Inspection extends InspectedCluster {
   /** Returns what the reader knows about a part. Its status text is empty if no check covers it. */
   readonly knowledgeOf: (part: string) => Knowledge;
 }
@@ -146,7 +146,7 @@ function LogShipping({ frame: { copy }, knowledgeOf }: Inspection): VNode | null
 }
 
 interface InspectionDiagramProps {
-  readonly state: ClusterState;
+  readonly state: InspectedCluster;
   readonly offered: readonly CheckId[];
   readonly checked: readonly CheckId[];
   /** The parts of scheduled events, whose state is known without a check. */

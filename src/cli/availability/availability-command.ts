@@ -3,7 +3,7 @@ import {
   createYearSimulator,
   FAILURE_RATES,
   availabilityStatsOf,
-  type FaultKind,
+  type FailureRateName,
   type AvailabilityStats,
   type SimulatedYear,
 } from '#availability';
@@ -53,7 +53,7 @@ function formatStatsAsText(
     ['', ''],
     ['Average downtime by cause', ''],
     ...Object.entries(byKind).map(([kind, minutes]) => [
-      `  ${FAILURE_RATES[kind as FaultKind].name}`,
+      `  ${FAILURE_RATES[kind as FailureRateName].name}`,
       formatMinutes(minutes),
     ]),
   ];

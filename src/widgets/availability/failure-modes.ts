@@ -5,7 +5,7 @@ import {
   type ClusterComponentKind,
   type Plan,
 } from '#model';
-import { RECOVERY_DELAYS, FAILURE_RATES, type FaultKind } from './failure-rates.ts';
+import { RECOVERY_DELAYS, FAILURE_RATES, type FailureRateName } from './failure-rates.ts';
 import type { CrashRateAndRepairTime } from './types.ts';
 
 export interface LabelledAction {
@@ -15,7 +15,7 @@ export interface LabelledAction {
 
 /** Describes how a cluster component, such as a node or disk, can fail and be repaired. */
 export interface FailureMode {
-  readonly kind: FaultKind;
+  readonly kind: FailureRateName;
   readonly part: string;
   /** The name of the seeded random stream that determines the failure times. */
   readonly stream: string;
@@ -34,7 +34,9 @@ export function labelledActionOf(verb: string, part: string): LabelledAction {
 }
 
 /** The fault kind, failure verb and repair verb for each kind of component. */
-const FAULT_VERBS: Partial<Record<ClusterComponentKind, readonly [FaultKind, string, string]>> = {
+const FAULT_VERBS: Partial<
+  Record<ClusterComponentKind, readonly [FailureRateName, string, string]>
+> = {
   node: ['server-hardware', 'power-off', 'power-on'],
   feed: ['power', 'fail', 'repair'],
   switch: ['network', 'cut', 'mend'],

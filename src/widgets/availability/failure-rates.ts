@@ -93,7 +93,7 @@ export const FAILURE_RATES = {
   },
 } as const satisfies Record<string, FailureRate>;
 
-export type FaultKind = keyof typeof FAILURE_RATES;
+export type FailureRateName = keyof typeof FAILURE_RATES;
 
 /** Mean durations of recoveries that need no site visit. */
 export const RECOVERY_DELAYS = {

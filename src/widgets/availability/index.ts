@@ -4,7 +4,7 @@
  */
 export { createYearSimulator } from './simulate-years.ts';
 export { RECOVERY_DELAYS, FAILURE_RATES } from './failure-rates.ts';
-export type { FaultKind, FailureRate } from './failure-rates.ts';
+export type { FailureRateName, FailureRate } from './failure-rates.ts';
 export { availabilityStatsOf } from './statistics.ts';
 export type {
   CrashRateAndRepairTime,

@@ -1,5 +1,5 @@
 import { MINUTE, YEAR } from '#model';
-import type { FaultKind } from './failure-rates.ts';
+import type { FailureRateName } from './failure-rates.ts';
 import type { AvailabilityStats, SimulatedYear } from './types.ts';
 
 /** The number of standard errors on each side of a 95% confidence interval. */
@@ -25,7 +25,7 @@ export function availabilityStatsOf(years: readonly SimulatedYear[]): Availabili
     count > 1 ? Math.sqrt(sumOfSquares / (count - 1) / count) * Z_SCORE_95 : Infinity;
   const availabilityOf = (downtime: number): number =>
     Math.min(1, Math.max(0, 1 - downtime / YEAR));
-  const totals = new Map<FaultKind, number>();
+  const totals = new Map<FailureRateName, number>();
   for (const { kind, outageMs } of years.flatMap(({ faults }) => faults))
     if (outageMs > 0) totals.set(kind, (totals.get(kind) ?? 0) + outageMs);
   return {

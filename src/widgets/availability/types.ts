@@ -1,4 +1,4 @@
-import type { FaultKind } from './failure-rates.ts';
+import type { FailureRateName } from './failure-rates.ts';
 
 /** The adjustable inputs: the server crash rate and the repair time. */
 export interface CrashRateAndRepairTime {
@@ -12,7 +12,7 @@ export interface CrashRateAndRepairTime {
 export interface Fault {
   /** The time since the start of the year. */
   readonly atMs: number;
-  readonly kind: FaultKind;
+  readonly kind: FailureRateName;
   /** The downtime caused by this fault, including any after the end of the year. */
   readonly outageMs: number;
   /** True if this fault has no downtime of its own because the service was already down. */
@@ -50,5 +50,5 @@ export interface AvailabilityStats {
   /** The median downtime per year. */
   readonly medianMs: number;
   /** Minutes of downtime per year by cause, largest first. Causes with no downtime are omitted. */
-  readonly byKind: Readonly<Partial<Record<FaultKind, number>>>;
+  readonly byKind: Readonly<Partial<Record<FailureRateName, number>>>;
 }

@@ -9,7 +9,7 @@ import {
   type Run,
 } from '#model';
 import { NarratedRun, describeInThirdPerson, runCostsAt, type ServiceStatus } from '#presentation';
-import { CHECKS, runCheck, type CheckId, type ClusterState, type Finding } from '../checks.ts';
+import { CHECKS, runCheck, type CheckId, type InspectedCluster, type Finding } from '../checks.ts';
 import type { Choice, ExerciseDefinition } from './types.ts';
 import { describeWorkInProgress } from './work-in-progress.ts';
 
@@ -49,7 +49,7 @@ export interface Progress {
 export const runUntil = (run: Run, at: Instant): NarratedRun =>
   new NarratedRun(execute(run, at), at);
 
-export function clusterStateOf(run: NarratedRun): ClusterState {
+export function clusterStateOf(run: NarratedRun): InspectedCluster {
   return { plan: run.plan, world: run.worldAt(run.end), frame: run.frameAt(run.end) };
 }
 

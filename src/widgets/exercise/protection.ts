@@ -1,5 +1,5 @@
 import { describeCount } from '#model';
-import { runCheck, type ClusterState } from '../checks.ts';
+import { runCheck, type InspectedCluster } from '../checks.ts';
 
 /** The service's remaining protection against another failure. */
 export interface Protection {
@@ -8,7 +8,7 @@ export interface Protection {
   readonly remainingTask?: string;
 }
 
-function protectionByCopy(copy: NonNullable<ClusterState['frame']['copy']>): Protection {
+function protectionByCopy(copy: NonNullable<InspectedCluster['frame']['copy']>): Protection {
   if (!copy.hasPassiveCopy)
     return {
       summary: 'No usable passive copy',
@@ -29,7 +29,7 @@ function protectionByCopy(copy: NonNullable<ClusterState['frame']['copy']>): Pro
   };
 }
 
-function protectionByStandby(state: ClusterState): Protection {
+function protectionByStandby(state: InspectedCluster): Protection {
   const findings = [...runCheck('nodes', state), ...runCheck('interfaces', state)];
   const standby = state.plan.nodes.find(
     (node) =>
@@ -43,7 +43,7 @@ function protectionByStandby(state: ClusterState): Protection {
   return state.plan.quorum ? { summary, remainingTask } : { summary };
 }
 
-export function protectionOf(state: ClusterState): Protection {
+export function protectionOf(state: InspectedCluster): Protection {
   const { copy, service } = state.frame;
   if (service !== 'online') return { summary: 'Service not restored' };
   return copy ? protectionByCopy(copy) : protectionByStandby(state);

@@ -1,8 +1,8 @@
 import { describeCount, describeDuration, nameOf } from '#model';
-import type { ClusterState } from '../checks.ts';
+import type { InspectedCluster } from '../checks.ts';
 
 /** Returns a sentence for each slow operation that an action has started and not yet finished. */
-export function describeWorkInProgress({ plan, world, frame }: ClusterState): string[] {
+export function describeWorkInProgress({ plan, world, frame }: InspectedCluster): string[] {
   const starting = world.nodes.filter(({ system }) => system.value === 'booting');
   const isActivating = world.copies.some(({ activation }) => activation !== null);
   const logs = isActivating ? (frame.copy?.copyQueueLength ?? 0) : 0;

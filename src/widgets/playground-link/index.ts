@@ -41,7 +41,7 @@ export {
 } from './edit-cluster.ts';
 export { InputError, quoted } from './input-error.ts';
 export { formatPlaygroundLink, parsePlaygroundLink } from './link.ts';
-export type { ClusterState, DesignState, PlaygroundState } from './link.ts';
+export type { OwnClusterState, DesignState, PlaygroundState } from './link.ts';
 export { CLUSTER_SCENARIO, clusterScenario, componentId, witnessId } from './scenario.ts';
 export type { DefaultParameters, TieBreakers } from './scenario.ts';
 export { checkHeartbeat, checkNodeCount, checkNodeName, validated } from './validate.ts';

@@ -27,7 +27,7 @@ import { InputError } from './input-error.ts';
 import { witnessId, type TieBreakers } from './scenario.ts';
 import { validated } from './validate.ts';
 
-export interface ClusterState extends TieBreakers {
+export interface OwnClusterState extends TieBreakers {
   readonly cluster: Cluster;
   /** The run to open, in the share link format. */
   readonly run?: string | undefined;
@@ -40,7 +40,7 @@ export interface DesignState {
   readonly run?: string | undefined;
 }
 
-export type PlaygroundState = ClusterState | DesignState;
+export type PlaygroundState = OwnClusterState | DesignState;
 
 type Field = readonly [key: string, value: string | number | null | undefined];
 
@@ -84,7 +84,7 @@ const CLUSTER_KEYS = [
   'witness-owner',
 ] as const;
 
-function parseClusterFields(code: string, fields: readonly (readonly string[])[]): ClusterState {
+function parseClusterFields(code: string, fields: readonly (readonly string[])[]): OwnClusterState {
   let cluster = parseClusterCode(code);
   let pick: string | undefined;
   let witnessOwner: string | undefined;

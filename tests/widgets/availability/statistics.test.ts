@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { availabilityStatsOf, type FaultKind, type SimulatedYear } from '#availability';
+import { availabilityStatsOf, type FailureRateName, type SimulatedYear } from '#availability';
 
 const MINUTE = 60_000;
 const MINUTES_PER_YEAR = 525_600;
 
-function yearWith(outages: readonly (readonly [FaultKind, number])[]): SimulatedYear {
+function yearWith(outages: readonly (readonly [FailureRateName, number])[]): SimulatedYear {
   const faults = outages.map(([kind, minutes]) => ({
     atMs: 0,
     kind,

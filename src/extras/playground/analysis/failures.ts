@@ -15,7 +15,7 @@ import {
 const SINGLE_FAULTS = ['server', 'disk', 'witness', 'link', 'site', 'array'] as const;
 
 /** The kinds of failure, most likely first. They are published as `data-fault` and must not change. */
-const FAULT_KINDS = [
+const FAILURE_KINDS = [
   ...SINGLE_FAULTS,
   'witness-server',
   'patch-server',
@@ -23,11 +23,11 @@ const FAULT_KINDS = [
   'two',
 ] as const;
 
-export type FaultKind = (typeof FAULT_KINDS)[number];
+export type FailureKind = (typeof FAILURE_KINDS)[number];
 
 /** One failure to simulate. */
 export interface Failure {
-  readonly fault: FaultKind;
+  readonly fault: FailureKind;
   /** The names of the nodes involved, or the ID of the site. */
   readonly parts: readonly string[];
   readonly title: string;
@@ -168,5 +168,5 @@ export function failuresOf(configured: Cluster): readonly Failure[] {
     ...witnessFailures(cluster),
     ...siteFailures(cluster),
     ...storageFailures(cluster),
-  ].toSorted((a, b) => FAULT_KINDS.indexOf(a.fault) - FAULT_KINDS.indexOf(b.fault));
+  ].toSorted((a, b) => FAILURE_KINDS.indexOf(a.fault) - FAILURE_KINDS.indexOf(b.fault));
 }

@@ -24,7 +24,7 @@ import {
   describeTradeOff,
   isNetLoss,
 } from './describe.ts';
-import { failureKey, isFirstSiteLoss, isSingleFailure, type FaultKind } from './failures.ts';
+import { failureKey, isFirstSiteLoss, isSingleFailure, type FailureKind } from './failures.ts';
 import { procedureFor, PROCEDURES, runLinkFor } from './row-links.ts';
 import type { AnalysisRow } from './simulate.ts';
 import { verdictOf } from './verdict.ts';
@@ -40,7 +40,7 @@ function headingOf(
   { fault, parts: [part], title }: AnalysisRow,
 ): string {
   const role = workload === 'ag' ? 'primary' : 'active';
-  const names: Partial<Record<FaultKind, string | undefined>> = {
+  const names: Partial<Record<FailureKind, string | undefined>> = {
     server: part === servers[0]?.id && workload !== 'dag' ? `${part} (${role})` : part,
     disk: 'the database disk',
     witness: 'the witness',
@@ -128,7 +128,7 @@ function primaryDiskResult({ servers }: Cluster): FailureResult {
 
 function matricesOf(cluster: Cluster, results: readonly FailureResult[]): readonly FailureMatrix[] {
   const byKey = new Map(results.map((result) => [result.key, result]));
-  const cell = (fault: FaultKind, ...parts: string[]): FailureResult | null =>
+  const cell = (fault: FailureKind, ...parts: string[]): FailureResult | null =>
     byKey.get(failureKey({ fault, parts })) ?? null;
   const nodes = namesOf(cluster.servers);
   const ifWitness = <Item>(item: Item): Item[] => (effectiveCluster(cluster).witness ? [item] : []);

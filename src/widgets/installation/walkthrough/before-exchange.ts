@@ -1,7 +1,7 @@
 // The model always has a mailbox server, so the earlier frames are derived by taking parts away.
 import type { Scenario } from '#model';
 import type { Frame, NodeInventoryView, NodeView } from '#presentation';
-import type { ClusterState } from '../../checks.ts';
+import type { InspectedCluster } from '../../checks.ts';
 import { hasReached, partialInstallDiagramFrame, type InstallStage } from '../install-frame.ts';
 import { AFTER_SETUP, NO_POWER_NOTE, stateWithExchange } from './with-exchange.ts';
 
@@ -52,7 +52,10 @@ function withNetworkRoles(frame: Frame): Frame {
   };
 }
 
-export function stateBeforeExchange(finished: Scenario, preparation: Preparation): ClusterState {
+export function stateBeforeExchange(
+  finished: Scenario,
+  preparation: Preparation,
+): InspectedCluster {
   const { stage, showsNetworkRoles } = preparation;
   const state = stateWithExchange(finished, AFTER_SETUP);
   const partial = partialInstallDiagramFrame(state.frame, {

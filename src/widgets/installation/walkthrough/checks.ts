@@ -1,5 +1,5 @@
 import { capitalised, getById, type ResolvedResource } from '#model';
-import type { ClusterState } from '../../checks.ts';
+import type { InspectedCluster } from '../../checks.ts';
 import { formatList, formatTable } from '../../command-output.ts';
 import { mailboxServerStatus, ownerOfGroup, resourceStatesOf } from '../../group-status.ts';
 
@@ -8,7 +8,7 @@ const NAME_LINE = /\S.{0,12}(?= |$)|\S+/g;
 
 const isDatabase = ({ type }: ResolvedResource): boolean => type === 'mailbox-database';
 
-const clusterNameOf = ({ plan }: ClusterState, resource: ResolvedResource): string =>
+const clusterNameOf = ({ plan }: InspectedCluster, resource: ResolvedResource): string =>
   isDatabase(resource)
     ? `First Storage Group/Mailbox Database (${plan.subject.name})`
     : resource.name;
@@ -17,7 +17,7 @@ const isDisk = ({ type }: ResolvedResource): boolean => type === 'physical-disk'
 
 /** Prints resources as `cluster res` does. States follow TechNet cc785087. */
 function resourceTable(
-  cluster: ClusterState,
+  cluster: InspectedCluster,
   isListed: (resource: ResolvedResource) => boolean,
 ): string {
   const rows = cluster.plan.allGroups.flatMap((group) =>
@@ -36,21 +36,21 @@ function resourceTable(
 }
 
 /** The rows of `cluster res` for the disks and the database. */
-export const listResources = (cluster: ClusterState): string =>
+export const listResources = (cluster: InspectedCluster): string =>
   resourceTable(cluster, (resource) => isDatabase(resource) || isDisk(resource));
 
 /** The disks in the output of `cluster res /listdep` for the database. */
-export function listDependencies(cluster: ClusterState): string {
+export function listDependencies(cluster: InspectedCluster): string {
   const { dependsOn = [] } = cluster.plan.subject.resources.find(isDatabase) ?? {};
   return resourceTable(cluster, (resource) => isDisk(resource) && dependsOn.includes(resource.id));
 }
 
 /** The mailbox server's status, with the resource names that Setup gives. */
-export const installedServerStatus = (cluster: ClusterState): string =>
+export const installedServerStatus = (cluster: InspectedCluster): string =>
   mailboxServerStatus(cluster, (resource) => clusterNameOf(cluster, resource));
 
 /** `Get-StorageGroup | Format-List LogFolderPath`. The logs are on the database's last disk. */
-export function logFolderPath({ plan: { subject, scenario } }: ClusterState): string {
+export function logFolderPath({ plan: { subject, scenario } }: InspectedCluster): string {
   const disk = subject.resources.find(isDatabase)?.disks?.at(-1) ?? '';
   return formatList({ LogFolderPath: `${getById(scenario.disks, disk).letter}\\${subject.name}` });
 }

@@ -1,6 +1,6 @@
 import type { ResolvedResourceGroup } from '#model';
 import type { NodeGroupView, NodeView, ResourceRowView } from '#presentation';
-import type { ClusterState } from '../../checks.ts';
+import type { InspectedCluster } from '../../checks.ts';
 import { ownerOfGroup, resourceStatesOf } from '../../group-status.ts';
 
 const DISK_STATES = {
@@ -12,7 +12,7 @@ const DISK_STATES = {
 } as const;
 
 /** Gives each disk its own row, because the commands move the disks one at a time. */
-function diskRowsOf(cluster: ClusterState, group: ResolvedResourceGroup): ResourceRowView[] {
+function diskRowsOf(cluster: InspectedCluster, group: ResolvedResourceGroup): ResourceRowView[] {
   return resourceStatesOf(cluster, group)
     .filter(({ type }) => type === 'physical-disk')
     .map(({ id, name, state }) => {
@@ -30,7 +30,7 @@ function shortened(row: ResourceRowView): ResourceRowView {
 }
 
 /** Returns the resource groups that a node owns, with the mailbox server's group first. */
-export function groupsOnNode(cluster: ClusterState, node: NodeView): readonly NodeGroupView[] {
+export function groupsOnNode(cluster: InspectedCluster, node: NodeView): readonly NodeGroupView[] {
   const { allGroups, subject } = cluster.plan;
   const dependencies = subject.resources.flatMap(({ dependsOn }) => dependsOn);
   const serviceRows = node.rows.filter(({ kind }) => kind !== 'disks').map(shortened);

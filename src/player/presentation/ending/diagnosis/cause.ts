@@ -11,13 +11,16 @@ import { failedSiteOf } from '../../narration/site-names.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import type { Situation } from '../../recovery/trial.ts';
 import type { Statement } from '../statement.ts';
-import type { RunState } from './run-state.ts';
+import type { DiagnosisContext } from './context.ts';
 
-const actionEventsAt = ({ situation }: RunState, at: number): readonly SimulationEvent[] =>
+const actionEventsAt = ({ situation }: DiagnosisContext, at: number): readonly SimulationEvent[] =>
   situation.events.filter((event) => isCausedByAction(event) && event.at === at);
 
 /** Returns the actions among the direct and indirect causes of an event, in order. */
-export function actionsBehind(state: RunState, { id }: SimulationEvent): readonly TimedAction[] {
+export function actionsBehind(
+  state: DiagnosisContext,
+  { id }: SimulationEvent,
+): readonly TimedAction[] {
   const chain = causeChainOf(state.situation.events, id);
   return state.actions.filter(({ at, action }) => {
     const events = actionEventsAt(state, at);
@@ -37,7 +40,10 @@ export const faultsBehind = (
     .flatMap(({ subject }) => faults.find(({ part }) => part === subject) ?? []);
 
 /** States the failures among some actions, if there are any. */
-export function failuresIn(state: RunState, all: readonly TimedAction[]): Statement | undefined {
+export function failuresIn(
+  state: DiagnosisContext,
+  all: readonly TimedAction[],
+): Statement | undefined {
   const { plan } = state.situation;
   // Only a part's first failure counts. A frozen server is powered off in order to restart it.
   const actions = all

@@ -8,7 +8,7 @@ import type { Diagnosis, Statement } from '../statement.ts';
 import { countKindsOfData } from './data.ts';
 import { hasRestoration, lastOf } from './events.ts';
 import { storageBehind } from './restoration.ts';
-import { isResponseToFault, type RunState } from './run-state.ts';
+import { isResponseToFault, type DiagnosisContext } from './context.ts';
 
 const SERVER_FAULTS: ReadonlySet<FaultKind> = new Set(['server', 'connection', 'process']);
 const COPY_MAINTENANCE: ReadonlySet<string> = new Set(['suspend-copy', 'resume-copy', 'seed-copy']);
@@ -26,7 +26,10 @@ function affectsBothCopies(outage: Situation): boolean {
 }
 
 /** Repeats the run up to an instant on a server without the copy, unless an action needs the copy. */
-function replayWithoutCopy({ situation, actions }: RunState, until: Instant): Situation | null {
+function replayWithoutCopy(
+  { situation, actions }: DiagnosisContext,
+  until: Instant,
+): Situation | null {
   const { scenario } = situation.plan;
   const plan = planOf({ ...scenario, copies: [] });
   const repeated = actions
@@ -42,7 +45,11 @@ function replayWithoutCopy({ situation, actions }: RunState, until: Instant): Si
   return canRepeat ? situationAt(execute({ plan, actions: repeated }), until) : null;
 }
 
-function costWithoutCopy(state: RunState, from: Instant, activatedAt: Instant): Statement[] {
+function costWithoutCopy(
+  state: DiagnosisContext,
+  from: Instant,
+  activatedAt: Instant,
+): Statement[] {
   const outage = replayWithoutCopy(state, activatedAt - 1);
   const recovery = outage && !isOnline(outage) && findRecoveries(outage).best;
   if (!recovery) return [];
@@ -56,7 +63,9 @@ function costWithoutCopy(state: RunState, from: Instant, activatedAt: Instant): 
 }
 
 /** For a standalone server, says why its copy could not help, or compares a server without one. */
-export function copyBenefitOf(state: RunState): Pick<Diagnosis, 'copyBenefit' | 'comparison'> {
+export function copyBenefitOf(
+  state: DiagnosisContext,
+): Pick<Diagnosis, 'copyBenefit' | 'comparison'> {
   const { plan, events } = state.situation;
   const loss = lastOf(events, 'service-lost');
   if (plan.nodes.length > 1 || !loss || !hasRestoration(state.recent)) return {};

@@ -8,7 +8,7 @@ import { disksWithDeletedMailboxOf } from '../../recovery/storage-roles.ts';
 import { lossBetween, situationAt, type Situation } from '../../recovery/trial.ts';
 import type { Statement } from '../statement.ts';
 import { lastOf } from './events.ts';
-import type { RunState } from './run-state.ts';
+import type { DiagnosisContext } from './context.ts';
 
 export const countKindsOfData = (amount: Partial<DataAmount>): number => listData(amount).length;
 
@@ -20,7 +20,10 @@ function lastDeletionIn(situation: Situation): { isInACopy: boolean | undefined;
 }
 
 /** Returns the last action that took away a copy which still had a deleted mailbox. */
-export const actionThatLostMailbox = ({ execution, actions }: RunState): TimedAction | undefined =>
+export const actionThatLostMailbox = ({
+  execution,
+  actions,
+}: DiagnosisContext): TimedAction | undefined =>
   actions.findLast(
     ({ at, action }) =>
       action.verb !== 'purge-mailbox' &&
@@ -28,7 +31,7 @@ export const actionThatLostMailbox = ({ execution, actions }: RunState): TimedAc
   );
 
 /** Says whether a copy still has a deleted mailbox, if one was deleted. */
-export function deletionIn(state: RunState): Statement | undefined {
+export function deletionIn(state: DiagnosisContext): Statement | undefined {
   const { world, events } = state.situation;
   const { isInACopy, count } = lastDeletionIn(state.situation);
   if (isInACopy === undefined) return undefined;
@@ -41,7 +44,7 @@ export function deletionIn(state: RunState): Statement | undefined {
 }
 
 /** Says how a deleted mailbox can be recovered. */
-export function mailboxRecoveryOf(state: RunState): Statement | undefined {
+export function mailboxRecoveryOf(state: DiagnosisContext): Statement | undefined {
   const { situation, faults } = state;
   const { isInACopy, count } = lastDeletionIn(situation);
   if (!isInACopy) {
@@ -68,11 +71,11 @@ export function totalLossIn(
   return countKindsOfData(loss) > 0 ? { id, loss } : undefined;
 }
 
-const beforeOutage = ({ execution, situation }: RunState): Situation =>
+const beforeOutage = ({ execution, situation }: DiagnosisContext): Situation =>
   situationAt(execution, (lastOf(situation.events, 'service-lost')?.at ?? 0) - 1);
 
 /** Says what the last outage lost, if anything, without the figures. */
-export function lossInOutage(state: RunState): Statement | undefined {
+export function lossInOutage(state: DiagnosisContext): Statement | undefined {
   const before = beforeOutage(state);
   const loss = lossBetween(before, state.situation);
   if (countKindsOfData(loss) === 0) return undefined;
@@ -85,7 +88,7 @@ export function lossInOutage(state: RunState): Statement | undefined {
 }
 
 /** True if the last action restored a backup that has a deleted mailbox. */
-export function hasRestoredMailbox({ execution, situation, recent }: RunState): boolean {
+export function hasRestoredMailbox({ execution, situation, recent }: DiagnosisContext): boolean {
   const restore = lastOf(recent, 'restore-ended') ?? lastOf(recent, 'database-restore-ended');
   return (
     restore !== undefined &&
@@ -94,14 +97,14 @@ export function hasRestoredMailbox({ execution, situation, recent }: RunState): 
 }
 
 /** Counts the messages that the transport dumpster has just sent again. */
-export const redeliveredIn = ({ recent }: RunState): number =>
+export const redeliveredIn = ({ recent }: DiagnosisContext): number =>
   recent.reduce(
     (sum, { kind, values }) => sum + (kind === 'mail-sent-again' ? values.messages : 0),
     0,
   );
 
 /** States the run's total loss after an outage, and whether that outage added to it. */
-export function lossAfterOutage(state: RunState): Statement | undefined {
+export function lossAfterOutage(state: DiagnosisContext): Statement | undefined {
   const { situation } = state;
   const before = beforeOutage(state);
   const loss = lossBetween(before, situation);

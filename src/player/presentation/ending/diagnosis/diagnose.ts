@@ -7,11 +7,11 @@ import { deletionIn } from './data.ts';
 import { hasRestoration, lastOf } from './events.ts';
 import { diagnoseOnline, layersOf } from './online.ts';
 import { diagnoseOutage } from './outage.ts';
-import { runStateAt, type RunState } from './run-state.ts';
+import { diagnosisContextAt, type DiagnosisContext } from './context.ts';
 import { isMessageInCurrentLog } from './survival.ts';
 
 /** True if the upcoming effects of the last action will decide the ending. */
-function isUndecided(present: RunState, upcoming: readonly SimulationEvent[]): boolean {
+function isUndecided(present: DiagnosisContext, upcoming: readonly SimulationEvent[]): boolean {
   const { situation, recent, faults, isRepair } = present;
   if (upcoming.length === 0) return false;
   if (!isOnline(situation)) return true;
@@ -29,7 +29,7 @@ function progressOf({
   situation,
   recent,
   faults: [fault],
-}: RunState): Pick<Diagnosis, 'result' | 'causes'> {
+}: DiagnosisContext): Pick<Diagnosis, 'result' | 'causes'> {
   if (isOnline(situation) && lastOf(recent, 'message-written') && isMessageInCurrentLog(situation))
     return { result: [{ id: 'in-current-log' }], causes: [{ id: 'closed-logs' }] };
   const isHardware = fault && ['connection', 'device', 'server'].includes(fault.kind);
@@ -41,7 +41,7 @@ function progressOf({
 
 /** Returns the findings about a run at an instant. It ignores later actions. */
 export function diagnosisAt(execution: Execution, at: Instant): Diagnosis {
-  const present = runStateAt(execution, at);
+  const present = diagnosisContextAt(execution, at);
   const { situation, faults } = present;
   const upcoming = aftermathAt(execution, at).events.filter((event) => event.at > at);
   if (isUndecided(present, upcoming))

@@ -21,11 +21,11 @@ import { nextRepairOf, rescueStepOf, skipsRestore } from './next-step.ts';
 import { countGroups, otherFaultsIn, stateFault, stateOtherFaults } from './other-faults.ts';
 import { precautionsFor } from './precautions.ts';
 import { risksOf } from './risks.ts';
-import type { RunState } from './run-state.ts';
+import type { DiagnosisContext } from './context.ts';
 import { verdictOf, type EndingVerdict } from './verdict.ts';
 
 /** States the data that is lost, or that only a copy still has. */
-function dataOf(present: RunState, { state }: EndingVerdict): readonly Statement[] {
+function dataOf(present: DiagnosisContext, { state }: EndingVerdict): readonly Statement[] {
   const { situation, recent, actions } = present;
   if (actions.some(({ action }) => skipsRestore(situation.plan, action)))
     return [{ id: 'restore-skipped' }];
@@ -46,7 +46,7 @@ function dataOf(present: RunState, { state }: EndingVerdict): readonly Statement
 }
 
 function dataFindingsOf(
-  present: RunState,
+  present: DiagnosisContext,
   verdict: EndingVerdict,
   next: Step | undefined,
 ): Pick<Diagnosis, 'precautions' | 'data'> {
@@ -66,7 +66,7 @@ function dataFindingsOf(
 
 /** Returns the layers for the remaining fault, and for the logs that the last action was about. */
 export function layersOf(
-  { situation: { plan }, recent }: RunState,
+  { situation: { plan }, recent }: DiagnosisContext,
   fault?: Fault,
 ): Diagnosis['layers'] {
   const events = recent.filter(
@@ -78,7 +78,7 @@ export function layersOf(
   ];
 }
 
-export function diagnoseOnline(present: RunState): Diagnosis {
+export function diagnoseOnline(present: DiagnosisContext): Diagnosis {
   const { situation, faults } = present;
   const repair = nextRepairOf(situation, faults);
   const pending = repair?.fault ?? faults[0];

@@ -4,7 +4,7 @@ import { memoise } from '../../memoise.ts';
 import { activeNodesOf } from '../../outcome/service-state.ts';
 import { initialSituationOf, outageAfter, type Situation } from '../../recovery/trial.ts';
 import type { Statement } from '../statement.ts';
-import type { RunState } from './run-state.ts';
+import type { DiagnosisContext } from './context.ts';
 import { takeoverBlockerIn } from './takeover-blocker.ts';
 
 /** A way in which a server can fail. */
@@ -38,7 +38,10 @@ const isSurvivedAtStart = memoise(
  * Lists the failures that the cluster should survive: that of each active node and, once everything
  * is repaired, any other that it survived at the start.
  */
-function failuresToTry({ situation, faults }: RunState): readonly (readonly [Failure, string])[] {
+function failuresToTry({
+  situation,
+  faults,
+}: DiagnosisContext): readonly (readonly [Failure, string])[] {
   const { plan, world } = situation;
   const active = activeNodesOf(plan, world);
   const failures = active.map((node) => [POWER_FAILURE, node] as const);
@@ -57,7 +60,7 @@ function failuresToTry({ situation, faults }: RunState): readonly (readonly [Fai
 }
 
 /** Finds a server failure that the cluster would not survive. */
-export function riskOfServerFailure(state: RunState): Statement | undefined {
+export function riskOfServerFailure(state: DiagnosisContext): Statement | undefined {
   const { situation } = state;
   const { quorum } = situation.plan;
   if (!quorum) return undefined;

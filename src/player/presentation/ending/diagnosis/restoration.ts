@@ -19,7 +19,12 @@ import { statements, type Statement } from '../statement.ts';
 import { aftermathAt } from '../stop-time.ts';
 import { actionsBehind, failuresIn } from './cause.ts';
 import { isProcessFault, lastOf } from './events.ts';
-import { incidentActionsOf, isResponseToFault, runStateAt, type RunState } from './run-state.ts';
+import {
+  incidentActionsOf,
+  isResponseToFault,
+  diagnosisContextAt,
+  type DiagnosisContext,
+} from './context.ts';
 import { quorumReasonOf } from './survival.ts';
 
 /** Something that happened automatically, and its event. */
@@ -34,7 +39,7 @@ const MOVE_EVENTS: readonly EventKind[] = [
 
 /** Lists what the system may have done during an outage, the most telling step first. */
 function automaticStepsOf(
-  { situation: { plan, world } }: RunState,
+  { situation: { plan, world } }: DiagnosisContext,
   outage: readonly SimulationEvent[],
   isUnaided: boolean,
 ): readonly AutomaticStep[] {
@@ -90,7 +95,7 @@ const partsOf = (steps: readonly TimedAction[], verbs: readonly string[]): strin
  * seconds only reflect where playback had paused, so they are left out.
  */
 function powerWaitOf(
-  { actions }: RunState,
+  { actions }: DiagnosisContext,
   steps: readonly TimedAction[],
   from: Instant,
 ): Milliseconds {
@@ -105,7 +110,7 @@ function powerWaitOf(
 
 /** Names the last step that matters of those that an administrator took from the instant `from`. */
 function manualStepOf(
-  state: RunState,
+  state: DiagnosisContext,
   steps: readonly TimedAction[],
   from: Instant,
   wasDelayed: boolean,
@@ -132,20 +137,20 @@ function manualStepOf(
 const isWorkaround = ({ action }: TimedAction): boolean => traitsOf(action).role === 'workaround';
 
 /** True if the outage would have gone on without an action. */
-function wasNeeded({ execution }: RunState, action: TimedAction): boolean {
+function wasNeeded({ execution }: DiagnosisContext, action: TimedAction): boolean {
   const { events } = aftermathAt(execution, action.at - 1);
   return !events.some(({ kind, at }) => kind === 'service-restored' && at >= action.at);
 }
 
 /** True for a workaround, and for a repair that the outage waited for. A freeze ends of its own accord. */
-const isManualStep = (state: RunState, action: TimedAction): boolean =>
+const isManualStep = (state: DiagnosisContext, action: TimedAction): boolean =>
   isWorkaround(action) ||
   (action.action.verb !== 'wake' &&
     isResponseToFault(state.execution, action) &&
     wasNeeded(state, action));
 
 /** Credits the end of a freeze, if it was the last thing that the outage waited for. */
-function wakeOf(state: RunState): Statement | undefined {
+function wakeOf(state: DiagnosisContext): Statement | undefined {
   const last = state.actions.at(-1);
   const node = last?.action.verb === 'wake' && wasNeeded(state, last) && last.action.part;
   return node ? { id: 'unfroze', node } : undefined;
@@ -153,7 +158,7 @@ function wakeOf(state: RunState): Statement | undefined {
 
 /** True if an administrator had to act during an outage. A planned move that starts one does not count. */
 export function wasRestoredManually(run: NarratedRun): boolean {
-  const state = runStateAt(run.execution, run.end);
+  const state = diagnosisContextAt(run.execution, run.end);
   return runCostAt(run).outages.some(({ from, to }) =>
     state.actions.some(
       (action) => action.at > from && action.at <= to && isManualStep(state, action),
@@ -162,7 +167,7 @@ export function wasRestoredManually(run: NarratedRun): boolean {
 }
 
 /** Returns the latest failures among an event's causes. Quorum is lost through all of them together. */
-function triggersOf(state: RunState, event: SimulationEvent): readonly TimedAction[] {
+function triggersOf(state: DiagnosisContext, event: SimulationEvent): readonly TimedAction[] {
   const failures = actionsBehind(state, event).filter(({ action }) => traitsOf(action).cause);
   const from = (event.kind === 'cluster-formed' ? incidentActionsOf(state)[0] : failures.at(-1))
     ?.at;
@@ -170,7 +175,10 @@ function triggersOf(state: RunState, event: SimulationEvent): readonly TimedActi
 }
 
 /** Lists the failed storage that made an administrator switch to another copy or restore a backup. */
-export function storageBehind({ execution }: RunState, step: TimedAction): readonly string[] {
+export function storageBehind(
+  { execution }: DiagnosisContext,
+  step: TimedAction,
+): readonly string[] {
   const isRestore = step.action.verb === 'restore-backup';
   if (!isRestore && !traitsOf(step.action).switchesOver) return [];
   const before = situationAt(execution, step.at - 1);
@@ -185,7 +193,7 @@ export function storageBehind({ execution }: RunState, step: TimedAction): reado
 
 /** Says why a side took over, if the cluster was partitioned at the time of a move. */
 function partitionBefore(
-  { situation }: RunState,
+  { situation }: DiagnosisContext,
   outage: readonly SimulationEvent[],
   event: SimulationEvent,
 ): Statement | false {
@@ -199,7 +207,7 @@ function partitionBefore(
 
 /** Names what users still waited for after a server had been started or had taken over. */
 function delayIn(
-  { situation: { plan } }: RunState,
+  { situation: { plan } }: DiagnosisContext,
   outage: readonly SimulationEvent[],
   end: SimulationEvent,
 ): Statement | undefined {
@@ -219,7 +227,7 @@ interface Restoration {
 }
 
 /** Says what failed and then what ended the last outage. */
-export function restorationOf(state: RunState): Restoration {
+export function restorationOf(state: DiagnosisContext): Restoration {
   const { events } = state.situation;
   const loss = lastOf(events, 'service-lost');
   const end = lastOf(events, 'service-restored');
@@ -257,10 +265,10 @@ export function restorationOf(state: RunState): Restoration {
 }
 
 /** Accounts for the last outage, if it belongs to the latest incident. */
-export function earlierOutageOf(state: RunState): readonly Statement[] {
+export function earlierOutageOf(state: DiagnosisContext): readonly Statement[] {
   const end = lastOf(state.situation.events, 'service-restored');
   const [start] = incidentActionsOf(state);
   if (!end || !start || start.at > end.at) return [];
-  const [first, ...rest] = restorationOf(runStateAt(state.execution, end.at)).causes;
+  const [first, ...rest] = restorationOf(diagnosisContextAt(state.execution, end.at)).causes;
   return statements(first && { ...first, relation: 'earlier' }, ...rest);
 }

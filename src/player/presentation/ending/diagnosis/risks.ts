@@ -11,12 +11,12 @@ import {
 import { statements, type Statement } from '../statement.ts';
 import { hasRestoration } from './events.ts';
 import { membersOf, riskOfServerFailure } from './protection.ts';
-import { incidentActionsOf, type RunState } from './run-state.ts';
+import { incidentActionsOf, type DiagnosisContext } from './context.ts';
 
 /** The longest copy queue that needs no warning. */
 const NORMAL_COPY_QUEUE = 3;
 
-export function riskToCopy({ execution, situation }: RunState): Statement | undefined {
+export function riskToCopy({ execution, situation }: DiagnosisContext): Statement | undefined {
   const { plan, world, at } = situation;
   for (const copy of plan.copies) {
     if (!hasSecondCopy({ plan, world, copy })) return { id: 'no-second-copy' };
@@ -43,7 +43,10 @@ function riskOfFullDisk(situation: Situation): Statement | undefined {
 }
 
 /** If a server's failure has interrupted nothing, the ending has already said that it is down. */
-function removedNodesOf({ situation: { plan, world }, recent }: RunState): Statement | undefined {
+function removedNodesOf({
+  situation: { plan, world },
+  recent,
+}: DiagnosisContext): Statement | undefined {
   const parts = world.nodes
     .filter(({ system, service }) =>
       system.value === 'up' ? service.value === 'stopped' : hasRestoration(recent),
@@ -53,7 +56,7 @@ function removedNodesOf({ situation: { plan, world }, recent }: RunState): State
 }
 
 /** Names a part that failed in the latest incident and that the cluster cannot do without. */
-function singlePointOf(state: RunState): Statement | undefined {
+function singlePointOf(state: DiagnosisContext): Statement | undefined {
   const { plan } = state.situation;
   if (!plan.quorum || state.faults.length > 0) return undefined;
   const part = incidentActionsOf(state).find(({ action }) => {
@@ -65,7 +68,7 @@ function singlePointOf(state: RunState): Statement | undefined {
 }
 
 /** Returns the gaps in the protection, the most serious first. */
-export function risksOf(state: RunState): readonly Statement[] {
+export function risksOf(state: DiagnosisContext): readonly Statement[] {
   const { situation } = state;
   const nextFailure = riskOfServerFailure(state);
   if (nextFailure && membersOf(situation).length === 1) return [{ id: 'no-spare' }, nextFailure];

@@ -9,7 +9,7 @@ import { actionThatLostMailbox, deletionIn, lossInOutage } from './data.ts';
 import { hasRestoration, lastOf } from './events.ts';
 import { countGroups, stateFault } from './other-faults.ts';
 import { earlierOutageOf, restorationOf } from './restoration.ts';
-import type { RunState } from './run-state.ts';
+import type { DiagnosisContext } from './context.ts';
 import { absorptionOf, changeOf, completionOf, latentEffectOf } from './survival.ts';
 
 /** The statements that open an ending. */
@@ -23,7 +23,7 @@ export interface EndingVerdict extends Pick<Diagnosis, 'state' | 'result'> {
   readonly topic?: 'deletion' | 'fault';
 }
 
-function restorationVerdict(present: RunState, pending: Fault | undefined): EndingVerdict {
+function restorationVerdict(present: DiagnosisContext, pending: Fault | undefined): EndingVerdict {
   const { actions, isRepair } = present;
   const loss = lossInOutage(present);
   const { causes, named } = restorationOf(present);
@@ -49,7 +49,10 @@ function holdsUpLogs({ plan, world, at }: Situation, { kind, part }: Fault): boo
   );
 }
 
-function absorptionVerdict({ situation, faults, actions }: RunState, fault: Fault): EndingVerdict {
+function absorptionVerdict(
+  { situation, faults, actions }: DiagnosisContext,
+  fault: Fault,
+): EndingVerdict {
   const latent = latentEffectOf(situation, fault);
   const caused = faults.filter(
     (other) =>
@@ -69,7 +72,7 @@ function absorptionVerdict({ situation, faults, actions }: RunState, fault: Faul
   };
 }
 
-function repairVerdict(present: RunState, pending: Fault | undefined): EndingVerdict {
+function repairVerdict(present: DiagnosisContext, pending: Fault | undefined): EndingVerdict {
   const { situation, recent, faults } = present;
   if (!pending)
     return {
@@ -89,7 +92,7 @@ function repairVerdict(present: RunState, pending: Fault | undefined): EndingVer
 }
 
 /** `pending` is the fault to repair next. */
-export function verdictOf(present: RunState, pending: Fault | undefined): EndingVerdict {
+export function verdictOf(present: DiagnosisContext, pending: Fault | undefined): EndingVerdict {
   const { situation, faults, actions, recent, isRepair } = present;
   const action = actions.at(-1)?.action;
   const verb = action && verbOf(action);

@@ -12,7 +12,7 @@ import { withSiteFaults } from '../../recovery/sites.ts';
 import { isOnline, situationAt, type Situation } from '../../recovery/trial.ts';
 
 /** The present state, with the last action and what has happened since. */
-export interface RunState {
+export interface DiagnosisContext {
   readonly execution: Execution;
   readonly situation: Situation;
   readonly faults: readonly Fault[];
@@ -41,12 +41,15 @@ export function isHealthyAt(execution: Execution, at: Instant): boolean {
 }
 
 /** Returns the actions since the system was last healthy. */
-export function incidentActionsOf({ execution, actions }: RunState): readonly TimedAction[] {
+export function incidentActionsOf({
+  execution,
+  actions,
+}: DiagnosisContext): readonly TimedAction[] {
   const first = actions.findLast(({ at }) => isHealthyAt(execution, at - 1));
   return actions.filter(({ at }) => at >= (first?.at ?? 0));
 }
 
-export function runStateAt(execution: Execution, at: Instant): RunState {
+export function diagnosisContextAt(execution: Execution, at: Instant): DiagnosisContext {
   const situation = situationAt(execution, at);
   const actions = execution.run.actions
     .filter(
