@@ -9,6 +9,8 @@ const actionEntries = subsystems.flatMap(({ actions = {} }) => Object.entries(ac
 export interface ActionButton {
   /** The action text, such as `power-off NODE1`. */
   readonly action: string;
+  /** The ID of the part or site that the action is about. */
+  readonly part: string;
   /** The button label, such as `Power off NODE1`. */
   readonly label: string;
   /** True if the action causes a fault; false for repairs and moves. */
@@ -31,6 +33,7 @@ export function availableActions(
     const isLatent = button.isLatent === true || button.isLatent?.(buttonContext);
     return (button.argumentChoices?.(buttonContext) ?? ['']).map((argument) => ({
       action: `${verb} ${part} ${argument}`.trimEnd(),
+      part,
       label: withServerNames(context.plan, button.label(buttonContext, argument)),
       causesFault: button.causesFault ?? false,
       ...(isLatent && { isLatent: true }),

@@ -35,8 +35,18 @@ export function siteMenusOf(plan: Plan, world: World): readonly ComponentMenuVie
       statusText: hasFailed ? 'no power' : 'has power',
       definition: componentDefinitionsOf(plan)[id] ?? '',
       buttons: [
-        { action: switchPower(false), label: `Power off all of ${name}`, causesFault: true },
-        { action: switchPower(true), label: `Power on all of ${name}`, causesFault: false },
+        {
+          action: switchPower(false),
+          part: id,
+          label: `Power off all of ${name}`,
+          causesFault: true,
+        },
+        {
+          action: switchPower(true),
+          part: id,
+          label: `Power on all of ${name}`,
+          causesFault: false,
+        },
       ].filter(({ action }) => action !== ''),
     };
   });

@@ -42,6 +42,6 @@ export function siteSwitchoversOf(plan: Plan, faults: readonly Fault[]): readonl
     const nodes = plan.nodes.filter((id) => site.parts.includes(id));
     if (lost.includes(site) || nodes.length === 0) return [];
     const label = `Switch over to ${siteName(site)}`;
-    return { action: `force-quorum ${nodes.join(' ')}`, label, causesFault: false };
+    return { action: `force-quorum ${nodes.join(' ')}`, part: site.id, label, causesFault: false };
   });
 }
