@@ -7,9 +7,7 @@ import {
   groupByMissingPage,
   withoutWarnings,
 } from '#authoring';
-
-const formatCount = (number: number, noun: string): string =>
-  `${number} ${noun}${number === 1 ? '' : 's'}`;
+import { describeCount } from '#model';
 
 const configUrl = new URL('../../astro.config.mjs', import.meta.url);
 const { default: config } = (await import(configUrl.href)) as { default: AstroUserConfig };
@@ -19,8 +17,8 @@ const problems = groupByMissingPage(checkContent());
 const errorCount = withoutWarnings(problems).length;
 const warningCount = problems.length - errorCount;
 if (problems.length > 0) console.error(`${problems.map(formatProblem).join('\n')}\n`);
-if (errorCount > 0) console.error(formatCount(errorCount, 'error'));
+if (errorCount > 0) console.error(describeCount(errorCount, 'error'));
 if (warningCount > 0)
-  console.error(`${formatCount(warningCount, 'warning')} (warnings do not stop the build)`);
+  console.error(`${describeCount(warningCount, 'warning')} (warnings do not stop the build)`);
 if (problems.length === 0) console.log('No problems found in the content.');
 process.exitCode = errorCount > 0 ? 1 : 0;

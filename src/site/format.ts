@@ -35,8 +35,3 @@ export function formatLongDate(date: Date): string {
 export function formatIsoDate(date: Date): string {
   return date.toISOString().slice(0, 10);
 }
-
-/** Formats a count with its noun: "1 article", "3 articles". */
-export function formatCountWithNoun(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}

@@ -1,3 +1,4 @@
+import { describeList } from '../core/wording/counts-and-lists.ts';
 import type { Milliseconds } from '../core/kernel/instant.ts';
 import type { ClusterComponent, ClusterComponentKind } from '../core/scenario/components.ts';
 import type { Action } from '../subsystem.ts';
@@ -84,7 +85,10 @@ function hintFor(
     const part = findPart(plan, given);
     const verbs = part ? alternativeVerbs(verb, part.kind) : [];
     if (part && verbs.length > 0)
-      return `for ${part.id}, use ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(verbs.map((verb) => `\`${verb}\``))} instead`;
+      return `for ${part.id}, use ${describeList(
+        verbs.map((verb) => `\`${verb}\``),
+        'or',
+      )} instead`;
     const keyword = FIRST_API_KEYWORDS.includes(names[0] ?? '') ? names[Number(given)] : undefined;
     if (keyword !== undefined)
       return `this property takes a name instead of a number, so use "${keyword}"`;

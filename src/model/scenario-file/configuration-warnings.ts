@@ -3,7 +3,7 @@ import { componentsById } from '../core/scenario/components.ts';
 import { isWindows2008OrLater, isWindows2016OrLater } from '../core/scenario/windows-versions.ts';
 import type { GroupDefinition, NetworkDefinition, Scenario } from '../core/scenario/types.ts';
 import { usesRemoteWitness, witnessTypeOf } from '../core/witnesses/index.ts';
-import { describeCount } from '../core/wording/counts-and-lists.ts';
+import { describeCount, describeList } from '../core/wording/counts-and-lists.ts';
 
 /** Returns warnings about a configuration that is valid but unsupported or unwise. */
 type WarningCheck = (scenario: Scenario) => string | readonly string[];
@@ -52,10 +52,6 @@ const REDUNDANCY =
   'To avoid single points of failure, a single copy cluster usually has redundant power, networks and storage';
 const REDUNDANCY_SOURCE = 'P. Cunningham, “Single Copy Clusters”, 2009';
 
-function formatList(names: readonly string[]): string {
-  return new Intl.ListFormat('en-GB').format(names);
-}
-
 const storagePaths: WarningCheck = ({ nodes, arrays: [array] }) => {
   // This warning applies only to scenarios with shared storage.
   if (!array || array.node !== undefined) return [];
@@ -63,7 +59,7 @@ const storagePaths: WarningCheck = ({ nodes, arrays: [array] }) => {
   return [
     ...(singlePathNodes.length > 0
       ? [
-          `${formatList(singlePathNodes)} ${singlePathNodes.length === 1 ? 'has' : 'each have'} only one storage path, so one failed cable or adapter disconnects the node from its disks. An administrator has reported problems with this design (https://www.experts-exchange.com/articles/19639/Adventures-in-Exchange-2007-Clustering.html)`,
+          `${describeList(singlePathNodes)} ${singlePathNodes.length === 1 ? 'has' : 'each have'} only one storage path, so one failed cable or adapter disconnects the node from its disks. An administrator has reported problems with this design (https://www.experts-exchange.com/articles/19639/Adventures-in-Exchange-2007-Clustering.html)`,
         ]
       : []),
     ...(array?.controllers.length === 1
@@ -92,7 +88,7 @@ const powerFeeds: WarningCheck = ({ feeds, nodes, switches, arrays: [array], net
     ];
     return lost.length === 0
       ? []
-      : `A failure of ${feed} cuts power to ${formatList(lost)}. ${REDUNDANCY} (${REDUNDANCY_SOURCE})`;
+      : `A failure of ${feed} cuts power to ${describeList(lost)}. ${REDUNDANCY} (${REDUNDANCY_SOURCE})`;
   });
 
 const commonSwitches: WarningCheck = ({ networks, switches }) =>

@@ -1,3 +1,4 @@
+import { describeList } from '#model';
 import {
   FAULT_CONDITIONS,
   isStretched,
@@ -22,18 +23,13 @@ function candidateName(candidate: DesignCandidate, answers: RequirementAnswers):
   return isStretched(candidate, answers) ? `stretched ${name}` : name;
 }
 
-function listOf(items: readonly string[], conjunction: 'and' | 'or'): string {
-  const last = items.at(-1) ?? '';
-  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`;
-}
-
 /** Lists design names for use mid-sentence, with "a single server" in place of "One server". */
 export function formatDesignNameList(
   candidates: readonly DesignCandidate[],
   answers: RequirementAnswers = {},
 ): string {
   const names = candidates.map((candidate) => candidateName(candidate, answers));
-  return listOf(names, 'or').replace(DESIGNS['one-server'].name, 'a single server');
+  return describeList(names, 'or').replace(DESIGNS['one-server'].name, 'a single server');
 }
 
 const describeRecovery = (candidate: DesignCandidate): string =>
@@ -72,7 +68,7 @@ function describeRelaxations({ relaxations }: Recommendation, answers: Requireme
     const advice = closest
       ? describeClosest(closest, relaxed)
       : `you can use ${formatDesignNameList(simplest, relaxed)}`;
-    return `If you ${listOf(concessions, 'and')}, ${advice}.`;
+    return `If you ${describeList(concessions)}, ${advice}.`;
   });
   return options.join(' ');
 }

@@ -1,3 +1,4 @@
+import { describeList } from '#model';
 import {
   answerOptionsOf,
   QUESTION_IDS,
@@ -36,7 +37,7 @@ function decodeAnswers(text: string): string | undefined {
 const parseFailure = (error: string): ParsedRequirements => ({ answers: null, error });
 
 const quoteAll = (names: readonly string[]): string =>
-  new Intl.ListFormat('en-GB').format(names.map((name) => `“${name}”`));
+  describeList(names.map((name) => `“${name}”`));
 
 const isQuestion = (text: string): text is QuestionId =>
   (QUESTION_IDS as readonly string[]).includes(text);

@@ -76,7 +76,7 @@ function explainChanceResult(
   if (voterCount * 2 !== assignment.servers.length)
     return 'An earlier failure split the voting nodes exactly in half, and only one half kept quorum. Whether this partition has enough votes now depends on which half that was.';
   if (voterCount < partition.servers.length)
-    return `To prevent a tie, dynamic quorum removed the vote from one node (${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(assignment.servers)}). If the node that lost its vote is in this partition, the partition does not have quorum.`;
+    return `To prevent a tie, dynamic quorum removed the vote from one node (${describeList(assignment.servers, 'or')}). If the node that lost its vote is in this partition, the partition does not have quorum.`;
   const failed = cluster.servers.find(({ id, isOn }) => !isOn && assignment.servers.includes(id));
   const survivor = partition.servers[0]?.id;
   const tie =

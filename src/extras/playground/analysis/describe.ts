@@ -68,9 +68,7 @@ function describeRun(run: RunResult, { fault, pickKeepingQuorum }: AnalysisRow):
 
 /** Describes the repairs as an instruction, such as `start SQL2 or bring the witness back online`. */
 function describeRepairs(alternatives: ManualRecovery['alternatives']): string {
-  const list = new Intl.ListFormat('en-GB', {
-    type: alternatives.length > 1 ? 'disjunction' : 'conjunction',
-  });
+  const conjunction = alternatives.length > 1 ? 'or' : 'and';
   const repairs = alternatives.flat();
   const nodes = repairs.filter(({ verb }) => verb === 'power-on').map(({ part }) => part);
   const others = repairs
@@ -80,8 +78,8 @@ function describeRepairs(alternatives: ManualRecovery['alternatives']): string {
     );
   // A comma separates the list of nodes from the other repairs.
   const comma = nodes.length > 1 && others.length === 1 ? ',' : '';
-  const starts = nodes.length > 0 ? [`start ${list.format(nodes)}${comma}`] : [];
-  return list.format([...starts, ...others]);
+  const starts = nodes.length > 0 ? [`start ${describeList(nodes, conjunction)}${comma}`] : [];
+  return describeList([...starts, ...others], conjunction);
 }
 
 /** Returns a phrase such as `2 logs`, or an empty string if nothing was lost. */

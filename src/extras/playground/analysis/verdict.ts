@@ -1,3 +1,4 @@
+import { describeList } from '#model';
 import { isLasting, type FailureResult } from '#widgets/failure-report.ts';
 
 const MAX_NAMED_NODES = 2;
@@ -16,7 +17,7 @@ export function describeParts(results: readonly FailureResult[]): string {
   const nodes = results.filter(({ fault }) => fault === 'server').flatMap(({ parts }) => parts);
   const others = results.flatMap(({ key, fault }) => PART_NAMES[key] ?? PART_NAMES[fault] ?? []);
   const names = [...(nodes.length > MAX_NAMED_NODES ? ['a server'] : nodes), ...others];
-  return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names);
+  return describeList(names, 'or');
 }
 
 /** Sums up a cluster's single failures in one sentence. */
