@@ -1,7 +1,10 @@
 // Supports the author guide's page for each MDX component.
 import { preprocessArticle } from './articles/files.ts';
 import { findMdxComponentUsages } from './articles/mdx-component-usages.ts';
-import { indexSimulations, type ArticleSimulationIndex } from './articles/simulation-plan.ts';
+import {
+  indexSimulations,
+  type ArticleSimulationIndex,
+} from './articles/simulations/simulation-plan.ts';
 import { locateProjectContent, type ContentFolder } from './content-files.ts';
 import { findTerm, readGlossary } from './glossary/load.ts';
 import { builtInScenarioName, scenarioNames } from './scenarios/names.ts';

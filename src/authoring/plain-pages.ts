@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type * as v from 'valibot';
 import { nonEmptyTextSchema, optional, strictMappingSchema } from '#model/schema';
 import { plainPagePaths } from './articles/files.ts';
-import { ARCHIVE_REDIRECT_PATHS, staticPagePaths } from './articles/links.ts';
+import { ARCHIVE_REDIRECT_PATHS, staticPagePaths } from './articles/links/links.ts';
 import {
   listFolder,
   locateProjectContent,

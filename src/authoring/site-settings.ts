@@ -13,7 +13,7 @@ import {
 import { accentColourSchema, explainLowContrast } from './accent-colour.ts';
 import { ALLOWED_SOURCES_SCHEMA } from './allowed-sources.ts';
 import { articleSlugs } from './articles/files.ts';
-import { explainInvalidImageFile } from './articles/image-files.ts';
+import { explainInvalidImageFile } from './articles/media/image-files.ts';
 import {
   findContentFile,
   locateProjectContent,

@@ -1,7 +1,7 @@
 import { locateProjectContent, type ContentFolder } from './content-files.ts';
 import { articlePaths, articleSlugs, readTexts } from './articles/files.ts';
 import { readArticleFrontMatter } from './articles/front-matter-schema.ts';
-import { articleSlugOfUrl, staticPagePaths } from './articles/links.ts';
+import { articleSlugOfUrl, staticPagePaths } from './articles/links/links.ts';
 import { readSiteSettings } from './site-settings.ts';
 
 /** Returns the URL paths of the author guide if the settings omit it. The owner's own files are not among them. */

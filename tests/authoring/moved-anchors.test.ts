@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { anchorsMovedToOtherPages, addOldAnchorsToHtml } from '#components/site/moved-anchors.ts';
+import {
+  anchorsMovedToOtherPages,
+  addOldAnchorsToHtml,
+} from '#components/site/anchors/moved-anchors.ts';
 import { articleSource, problemsForFiles } from './support/content.ts';
 
 /** Checks an article with one entry in `movedAnchors` (line 8) and a second article that links to it. */

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { formatLookupUrlFragment, parseLookupUrlFragment } from '#components/site/lookup-link.ts';
+import {
+  formatLookupUrlFragment,
+  parseLookupUrlFragment,
+} from '#components/site/search/lookup-link.ts';
 
 test('a link to a list of event IDs uses the #events= URL fragment', () => {
   expect(formatLookupUrlFragment(' 1135, 1177 ')).toBe('#events=1135,1177');

@@ -9,7 +9,7 @@ import solids from '../../shared/design-picture/solids.css?inline';
 import { adoptStyles } from '../../shared/styles/adopt-styles.ts';
 import figure from '../../simulation/figure.css?inline';
 import switches from '../../simulation/diagram/columns/Switches.css?inline';
-import logs from '../../simulation/diagram/parts/logs.css?inline';
+import logs from '../../simulation/diagram/parts/logs/logs.css?inline';
 import parts from '../../simulation/diagram/parts/index.css?inline';
 import replication from '../../simulation/diagram/replication/index.css?inline';
 import sites from '../../simulation/diagram/sites/index.css?inline';

@@ -17,7 +17,7 @@ import { connectEventIdLink } from './event-id-link.ts';
 import { createElementReorderer } from './reorder-elements.ts';
 import { IncidentSummary } from './IncidentSummary.tsx';
 import { FollowUpQuestions } from './FollowUpQuestions.tsx';
-import { formatLookupUrlFragment, parseLookupUrlFragment } from '../../site/lookup-link.ts';
+import { formatLookupUrlFragment, parseLookupUrlFragment } from '../../site/search/lookup-link.ts';
 import { SAMPLE_LOG, SAMPLE_LOG_FRAGMENT } from './sample-log.ts';
 import {
   findEventIdRow,

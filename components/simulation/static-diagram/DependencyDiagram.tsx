@@ -2,8 +2,8 @@ import type { VNode } from 'preact';
 import type { Frame } from '#presentation';
 import type { ResourceHistory } from '#widgets/failover-steps/index.ts';
 import { Canvas } from '../diagram/parts/Canvas.tsx';
-import { Server } from '../diagram/parts/Server.tsx';
-import { nodeHeaderOf } from '../diagram/parts/node-header.ts';
+import { Server } from '../diagram/parts/servers/Server.tsx';
+import { nodeHeaderOf } from '../diagram/parts/servers/node-header.ts';
 import { StateIcon } from '../../shared/controls/StateIcon.tsx';
 import {
   countTo,

@@ -8,11 +8,11 @@ import {
   type Finding,
 } from '#widgets/exercise/index.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
-import { Disk } from '../../simulation/diagram/parts/Disk.tsx';
-import { Resource } from '../../simulation/diagram/parts/Resource.tsx';
-import { Server } from '../../simulation/diagram/parts/Server.tsx';
-import { Users } from '../../simulation/diagram/parts/Users.tsx';
-import { Wire } from '../../simulation/diagram/parts/Wire.tsx';
+import { Disk } from '../../simulation/diagram/parts/storage/Disk.tsx';
+import { Resource } from '../../simulation/diagram/parts/servers/Resource.tsx';
+import { Server } from '../../simulation/diagram/parts/servers/Server.tsx';
+import { Users } from '../../simulation/diagram/parts/network/Users.tsx';
+import { Wire } from '../../simulation/diagram/parts/network/Wire.tsx';
 
 interface Knowledge extends Pick<Finding, 'tone'> {
   readonly statusText: string;

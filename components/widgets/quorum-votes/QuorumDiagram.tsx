@@ -18,10 +18,10 @@ import {
   type QuorumProduct,
 } from '#widgets/quorum-votes/index.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
-import { Server } from '../../simulation/diagram/parts/Server.tsx';
-import { Users } from '../../simulation/diagram/parts/Users.tsx';
-import { Vote } from '../../simulation/diagram/parts/Vote.tsx';
-import { Witness } from '../../simulation/diagram/parts/Witness.tsx';
+import { Server } from '../../simulation/diagram/parts/servers/Server.tsx';
+import { Users } from '../../simulation/diagram/parts/network/Users.tsx';
+import { Vote } from '../../simulation/diagram/parts/quorum/Vote.tsx';
+import { Witness } from '../../simulation/diagram/parts/quorum/Witness.tsx';
 import {
   clientTapOf,
   networkLines,

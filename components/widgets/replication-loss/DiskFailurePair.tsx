@@ -8,8 +8,8 @@ import type {
   StepSettings,
 } from '#widgets/replication-loss/index.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
-import { Disk } from '../../simulation/diagram/parts/Disk.tsx';
-import { LogFile } from '../../simulation/diagram/parts/LogFile.tsx';
+import { Disk } from '../../simulation/diagram/parts/storage/Disk.tsx';
+import { LogFile } from '../../simulation/diagram/parts/logs/LogFile.tsx';
 import { CaseFrame } from '../../shared/controls/CaseFrame.tsx';
 import { SegmentedControl } from '../../shared/controls/SegmentedControl.tsx';
 import { useTextSettings } from '../../shared/controls/use-text-settings.ts';

@@ -1,9 +1,9 @@
 // The logs in the draft's picture. A position is the index of a step, plus the progress towards the next.
 import type { VNode } from 'preact';
 import type { Fraction } from '#presentation';
-import { placeOnBelt } from '../../simulation/diagram/parts/Belt.tsx';
-import type { Change } from '../../simulation/diagram/parts/Changes.tsx';
-import { LogBox, type LogState } from '../../simulation/diagram/parts/LogBox.tsx';
+import { placeOnBelt } from '../../simulation/diagram/parts/logs/Belt.tsx';
+import type { Change } from '../../simulation/diagram/parts/logs/Changes.tsx';
+import { LogBox, type LogState } from '../../simulation/diagram/parts/logs/LogBox.tsx';
 import type { DraftFailure } from './draft-outcome.ts';
 
 /** Each log disk has two places. `source` and `target` are the centres of the first ones. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { AstroUserConfig } from 'astro';
 import { readContentFile, type ContentFolder } from '../content-files.ts';
 import { stripFrontMatter } from '../front-matter.ts';
-import { isExpression } from './code-names.ts';
+import { isExpression } from './code/code-names.ts';
 import { ARTICLES_FOLDER, preprocessArticle } from './files.ts';
 import { readArticleFrontMatter } from './front-matter-schema.ts';
 import { walk, type MdxNode } from './mdx.ts';

@@ -2,7 +2,7 @@
 /** @module-tag content */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { fallbackAnchors } from '#components/site/redirect-anchor.ts';
+import { fallbackAnchors } from '#components/site/anchors/redirect-anchor.ts';
 import { files, pages } from '../support/pages.ts';
 
 /** Maps each page to a space-separated list of anchors. `tools/record-anchors.ts` adds a release. */

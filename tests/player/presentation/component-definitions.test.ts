@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadScenario } from '#authoring';
 import { execute, planOf, worldAt } from '#model';
 import { componentMenusOf, type ComponentMenuView } from '#presentation';
-import { componentDefinitionsOf } from '../../../src/player/presentation/frame/component-definitions.ts';
+import { componentDefinitionsOf } from '../../../src/player/presentation/frame/menus/component-definitions.ts';
 import { cluster } from '../../model/support/cluster.ts';
 
 function menusOf(scenario: string): readonly ComponentMenuView[] {

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { IncrementalRun, formatAction, parseAction, type Plan } from '#model';
-import { componentMenusOf } from '../../../src/player/presentation/frame/component-menus.ts';
-import type { ActionButton } from '../../../src/player/presentation/frame/component-menu-view.ts';
+import { componentMenusOf } from '../../../src/player/presentation/frame/menus/component-menus.ts';
+import type { ActionButton } from '../../../src/player/presentation/frame/menus/component-menu-view.ts';
 import { actionLists, everyAction } from '../../model/support/random-runs.ts';
 import { everyScenario } from '../../model/support/every-scenario.ts';
 

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { Frame } from '#presentation';
-import { HeartbeatLink } from '../parts/HeartbeatLink.tsx';
+import { HeartbeatLink } from '../parts/network/HeartbeatLink.tsx';
 
 /** Draws the networks that run directly between two nodes. */
 export function PrivateNetworks({ frame }: { readonly frame: Frame }): VNode | null {

@@ -2,8 +2,8 @@ import type { VNode } from 'preact';
 import type { VotesView, VoteView, WitnessView } from '#presentation';
 import { memo } from '../../../shared/rendering/memo.ts';
 import { Label } from '../parts/Part.tsx';
-import { Vote } from '../parts/Vote.tsx';
-import { Witness } from '../parts/Witness.tsx';
+import { Vote } from '../parts/quorum/Vote.tsx';
+import { Witness } from '../parts/quorum/Witness.tsx';
 
 interface QuorumRowProps {
   readonly votes: VotesView;

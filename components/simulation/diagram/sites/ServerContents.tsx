@@ -4,9 +4,9 @@ import { capitalised } from '#model';
 import type { DagDatabasesView, NodeView, ReplicaView } from '#presentation';
 import { StateIcon } from '../../../shared/controls/StateIcon.tsx';
 import { memo } from '../../../shared/rendering/memo.ts';
-import { BlockedLabel } from '../parts/Blocked.tsx';
+import { BlockedLabel } from '../parts/servers/Blocked.tsx';
 import { Part } from '../parts/Part.tsx';
-import { Resource } from '../parts/Resource.tsx';
+import { Resource } from '../parts/servers/Resource.tsx';
 
 type CopyState = DagDatabasesView['rows'][number]['copies'][number]['state'];
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import { DiagramModeContext, Part } from '../parts/Part.tsx';
-import { MAX_SHORT_NAME_LENGTH } from '../parts/Server.tsx';
+import { MAX_SHORT_NAME_LENGTH } from '../parts/servers/Server.tsx';
 import { arrange, WIDE_COLUMNS, WIDTHS, type Arrangement, type Width } from './arrangement.ts';
 
 /** The number of servers that fit side by side. */

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { NodeGroupView, NodeInventoryView } from '#presentation';
 import { percent } from '../../../shared/rendering/percent.ts';
-import { Resource } from '../parts/Resource.tsx';
+import { Resource } from '../parts/servers/Resource.tsx';
 
 /** Draws an arrow from the first row to each disk that it depends on. */
 function DependencyArrows({ rows, requiredDisks }: NodeGroupView): VNode {

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { MailView } from '#presentation';
 import { StateIcon } from '../../../shared/controls/StateIcon.tsx';
 import { memo } from '../../../shared/rendering/memo.ts';
-import { Tally } from '../parts/DataLoss.tsx';
+import { Tally } from '../parts/logs/DataLoss.tsx';
 import { Legend } from '../parts/Legend.tsx';
 
 interface StorageFooterProps extends Pick<MailView, 'lost' | 'late'> {

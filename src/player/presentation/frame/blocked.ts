@@ -1,6 +1,6 @@
 // Servers that are running, but cannot serve clients because of a fault elsewhere.
 import { canAccessDisk, getById, type Execution, type Plan, type World } from '#model';
-import { arrayFaultOf } from './storage.ts';
+import { arrayFaultOf } from './storage/storage.ts';
 import type { BlockedView } from './types.ts';
 
 type Node = World['nodes'][number];

@@ -11,7 +11,7 @@ import {
   type World,
 } from '#model';
 import { partitionHostingGroup, hostNodeOf, isNodeRunning } from '../outcome/service-state.ts';
-import { seededPercentOf } from './seed-progress.ts';
+import { seededPercentOf } from './replication/seed-progress.ts';
 
 /** The progress of the operation that the cluster is waiting for. */
 export interface PendingOperationProgressView {

@@ -1,6 +1,6 @@
 import { getById, type Plan, type World } from '#model';
-import type { ComponentMenuView } from './component-menu-view.ts';
-import { componentDefinitionsOf } from './component-definitions.ts';
+import type { ComponentMenuView } from './menus/component-menu-view.ts';
+import { componentDefinitionsOf } from './menus/component-definitions.ts';
 import type { SiteView } from './types.ts';
 
 const hasPower = (world: World, node: string): boolean =>

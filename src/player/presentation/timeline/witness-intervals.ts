@@ -1,6 +1,6 @@
 import { forEachStateChange, type Execution, type Instant } from '#model';
 import type { WitnessView } from '../frame/types.ts';
-import { witnessView } from '../frame/witness.ts';
+import { witnessView } from '../frame/quorum/witness.ts';
 
 /** The state of the witness from `from` until the next interval or the end of the run. */
 export interface WitnessInterval extends WitnessView {

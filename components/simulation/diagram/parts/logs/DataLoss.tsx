@@ -1,0 +1,70 @@
+import type { VNode } from 'preact';
+import { formatCount, describeCount } from '#model';
+import type { DataLossView } from '#presentation';
+import { memo } from '../../../../shared/rendering/memo.ts';
+import { ChangeIcon, type Change } from './Changes.tsx';
+
+interface TallyProps {
+  readonly kind: Change['kind'];
+  readonly count: number;
+  readonly fate: 'recovered' | 'at-risk' | 'lost';
+  /** The words after the count and its noun, such as `redelivered`. */
+  readonly outcome: string;
+}
+
+/** Counts one kind of change, beside its symbol. */
+export function Tally({ kind, count, fate, outcome }: TallyProps): VNode | null {
+  if (count === 0) return null;
+  return (
+    <span class="change-tally" data-kind={kind} data-fate={fate} data-count={count}>
+      <ChangeIcon kind={kind} fate={fate} />
+      {describeCount(count, kind === 'message' ? 'message' : 'other change')} {outcome}
+    </span>
+  );
+}
+
+/** Shows the data that an activation has lost, or would lose. */
+export const DataLoss = memo(({ caption, loss, isLost, awaitsRedelivery }: DataLossView): VNode => {
+  const { mailSentAgain = 0, mailLost = 0, editsLost = 0 } = loss ?? {};
+  const lost = { fate: isLost ? 'lost' : 'at-risk', outcome: 'lost' } as const;
+  const recovery = isLost && !awaitsRedelivery ? 'redelivered' : 'recoverable';
+  return (
+    <div class="data-loss">
+      <b>{loss ? `${caption}:` : caption}</b>
+      <Tally kind="message" count={mailSentAgain} fate="recovered" outcome={recovery} />
+      <Tally kind="message" count={mailLost} {...lost} />
+      <Tally kind="edit" count={editsLost} {...lost} />
+      {loss && mailLost + editsLost === 0 && <span class="nothing-lost">✓ no data lost</span>}
+    </div>
+  );
+});
+
+/** Explains the colours in a lost log, once the transport dumpster has some of its messages. */
+export function LossKey({ loss, isLost, awaitsRedelivery }: DataLossView): VNode | null {
+  if (!isLost || !loss || loss.mailSentAgain === 0) return null;
+  const entries: readonly (readonly [Change, count: number, outcome: string])[] = [
+    [
+      { kind: 'message', fate: 'recovered' },
+      loss.mailSentAgain,
+      awaitsRedelivery ? 'to be resent' : 'resent',
+    ],
+    [
+      { kind: loss.mailLost > 0 ? 'message' : 'edit', fate: 'lost' },
+      loss.mailLost + loss.editsLost,
+      'lost',
+    ],
+  ];
+  return (
+    <span class="loss-key" aria-hidden="true">
+      {entries.map(
+        ([change, count, outcome]) =>
+          count > 0 && (
+            <span key={outcome} class="change-tally" data-fate={change.fate}>
+              <ChangeIcon {...change} />
+              {formatCount(count)} {outcome}
+            </span>
+          ),
+      )}
+    </span>
+  );
+}

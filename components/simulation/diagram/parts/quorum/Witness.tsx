@@ -1,0 +1,38 @@
+import type { VNode } from 'preact';
+import type { WitnessView } from '#presentation';
+import { Label, Part } from '../Part.tsx';
+import { Vote, type VoteState } from './Vote.tsx';
+
+interface WitnessProps {
+  readonly witness: Pick<WitnessView, 'id' | 'icon' | 'tone' | 'statusText'>;
+  readonly title: string;
+  readonly shortTitle?: string;
+  /** The state in one line, for a narrow diagram. */
+  readonly shortStatusText?: string | undefined;
+  readonly vote: VoteState | undefined;
+}
+
+/** Draws the witness in a box of its own, because it is not on any of the nodes. */
+export function Witness({
+  witness: { id, icon, tone, statusText },
+  title,
+  shortTitle = 'Witness',
+  shortStatusText = statusText,
+  vote,
+}: WitnessProps): VNode {
+  const mark = tone === 'failed' ? '✕ ' : '';
+  return (
+    <Part id={id} class="witness-box" data-tone={tone}>
+      <svg viewBox="0 0 28 22" aria-hidden="true">
+        <path d={icon} />
+      </svg>
+      <b>
+        <Label full={title} short={shortTitle} />
+      </b>{' '}
+      <Vote state={vote} />{' '}
+      <i>
+        <Label full={mark + statusText} short={mark + shortStatusText} />
+      </i>
+    </Part>
+  );
+}

@@ -1,0 +1,62 @@
+import type { VNode } from 'preact';
+import { capitalised } from '#model';
+import type { NodeView } from '#presentation';
+import type { DetailLevel } from '../../diagram-props.ts';
+import { BlockedNode } from './Blocked.tsx';
+import { Checklist } from './Checklist.tsx';
+import { ResourceGroup } from './ResourceGroup.tsx';
+
+interface NodeContentsProps {
+  readonly node: NodeView;
+  /** The ID of the resource group that serves clients. */
+  readonly group: string;
+  readonly detail: DetailLevel;
+  readonly canExpand: boolean;
+  /** The style that offsets the group while it moves to this node. */
+  readonly offset?: Record<string, number> | undefined;
+}
+
+/** Draws a cluster node's resources. A node with none shows its failover checklist or a note. */
+export function NodeContents({ node, offset, ...options }: NodeContentsProps): VNode {
+  const { resources, rows, groupSummary, conditions, note, strayDisks } = node;
+  const idleContents =
+    conditions.length > 0 ? (
+      <>
+        <Checklist
+          conditions={
+            options.detail === 'first'
+              ? conditions.filter((_, index) => index % 2 === 0)
+              : conditions
+          }
+        />
+        <span class="node-note">Checking whether it can take over</span>
+      </>
+    ) : (
+      <span class="node-note" data-slot={node.isStandby || undefined}>
+        {capitalised(note)}
+      </span>
+    );
+  return (
+    <div class="node-contents">
+      {node.blocked ? (
+        <BlockedNode node={node} />
+      ) : rows.length > 0 ? (
+        <div class="resource-group" style={offset} data-moving={offset && true}>
+          <ResourceGroup
+            resources={resources}
+            rows={rows}
+            groupSummary={groupSummary}
+            {...options}
+          />
+        </div>
+      ) : (
+        idleContents
+      )}
+      {strayDisks && (
+        <span class="other-group" data-apart={strayDisks.isServerOnOtherNode}>
+          {strayDisks.name}: <b>{strayDisks.disks.map(({ letter }) => letter).join(' ')}</b>
+        </span>
+      )}
+    </div>
+  );
+}

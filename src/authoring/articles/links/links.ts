@@ -1,0 +1,337 @@
+import { PARAMETER_NAMES } from '#model/parameters';
+import { didYouMean } from '#model/schema';
+import {
+  listFilesRecursively,
+  normalizeUnicode,
+  locateProjectContent,
+  type ContentFolder,
+} from '../../content-files.ts';
+import type { GlossaryTerm } from '../../glossary/load.ts';
+import { explainMissingPage } from '../../missing-pages.ts';
+import type { BrokenLink, Problem } from '../../problems.ts';
+import type { ArticleLink, ProductComparison } from '../../products/load.ts';
+import type { Topic, Topics } from '../../topics.ts';
+import { componentGuidePath, MDX_COMPONENT_NAMES } from '../components.ts';
+import { findOpeningTags } from '../html.ts';
+import { isLocalImageLink } from '../media/image-files.ts';
+import { isJsxElement, locationOfNode, referencedLabelsIn, walk, type MdxNode } from '../mdx.ts';
+import { explainInvalidImage } from '../media/media.ts';
+import { explainMissingFile, siteFilePaths } from './site-files.ts';
+import { pageUrlMeantBy } from './source-file-links.ts';
+import type { ArticleFile } from '../types.ts';
+
+/** Returns the URL paths of the pages that exist regardless of the content. */
+export function staticPagePaths(): readonly string[] {
+  return (
+    listFilesRecursively(locateProjectContent(), 'src/pages')
+      .filter((file) => /\.(?:astro|mdx)$/.test(file))
+      .map((file) => `/${file.replace(/\.\w+$/, '/')}`)
+      // The first page of a paginated list has the URL of its folder.
+      .map((path) => path.replace(/\/(?:index|\[\.\.\.page\])\/$/, '/'))
+      .filter((path) => !path.includes('[') && path !== '/404/')
+      .concat(MDX_COMPONENT_NAMES.map(componentGuidePath))
+      .sort()
+  );
+}
+
+/** Paths that have no page of their own and redirect to the archive. */
+export const ARCHIVE_REDIRECT_PATHS = [
+  '/articles/',
+  '/tags/',
+  '/tag/',
+  '/categories/',
+  '/category/',
+] as const;
+
+interface LinkedArticle {
+  readonly isDraft: boolean;
+  readonly date: { readonly day: string } | undefined;
+  /** The IDs of the article's tags and category. */
+  readonly topicIds: readonly string[];
+  /** All anchors and share link prefixes (`years=`), or null if the text cannot be parsed. */
+  readonly anchors: readonly string[] | null;
+  /** Anchors that cause a warning instead of an error if the page does not have them. */
+  readonly toleratedAnchors?: readonly string[];
+}
+
+interface LinkTargets {
+  readonly articles: ReadonlyMap<string, LinkedArticle>;
+  readonly plainPages: ReadonlyMap<string, LinkedArticle>;
+  readonly terms: readonly GlossaryTerm[];
+  readonly topics: Topics;
+  readonly comparison: ProductComparison | undefined;
+  /** The build date, such as 2026-12-01. */
+  readonly day: string;
+  readonly content: ContentFolder | undefined;
+}
+
+/** An index of all link targets, built once for all articles. */
+interface LinkIndex extends LinkTargets {
+  /** Maps each page to its anchors, or to null if they are unknown. */
+  readonly pages: ReadonlyMap<string, readonly string[] | null>;
+  /** The URL paths of all files, or undefined if there is no folder to look for them in. */
+  readonly files: readonly string[] | undefined;
+  /** Caches the message for each missing page, which many articles may repeat. */
+  readonly messageCache: Map<string, string>;
+}
+
+interface LinkingArticle extends LinkedArticle {
+  readonly file: ArticleFile;
+}
+
+/** Returns the paths that articles cannot use as aliases because the site already uses them. */
+export function reservedPathsOf({ pages, plainPages }: LinkIndex): string[] {
+  const archives = [...pages.keys()].filter((page) => /^\/(?:tags|categories)\//.test(page));
+  const legacyArchives = archives.map((page) =>
+    page.replace(/^\/tags/, '/tag').replace(/^\/categories/, '/category'),
+  );
+  const plainPaths = [...plainPages.keys()].map((slug) => `/${slug}/`);
+  return [...ARCHIVE_REDIRECT_PATHS, ...archives, ...legacyArchives, ...plainPaths];
+}
+
+/** Percent-decodes a URL or anchor. Malformed input is returned unchanged. */
+export function safeDecodeUrl(url: string): string {
+  try {
+    return decodeURIComponent(url);
+  } catch {
+    return url;
+  }
+}
+
+/** Returns the slug of the article that a URL leads to, or an empty string for any other URL. */
+export const articleSlugOfUrl = (url: string): string =>
+  /^\/articles\/([^/]+)\//.exec(safeDecodeUrl(url))?.[1] ?? '';
+
+interface Link {
+  readonly url: string;
+  readonly node: Pick<MdxNode, 'position'>;
+  readonly isRawHtml?: true;
+}
+
+/** Returns the links to this site in raw HTML, which may also use other schemes such as `tel:`. */
+function internalLinksInHtml(node: MdxNode): Link[] {
+  return findOpeningTags(node).flatMap((tag) => {
+    const url = tag.name === 'a' ? tag.attributes.get('href') : undefined;
+    return !url || /^(?:[a-z][a-z\d+.-]*:|\/\/)/i.test(url)
+      ? []
+      : [{ url, node: tag, isRawHtml: true }];
+  });
+}
+
+function linksIn(tree: MdxNode): Link[] {
+  const imageLabels = referencedLabelsIn(tree, 'imageReference');
+  const linkLabels = referencedLabelsIn(tree, 'linkReference');
+  return [...walk(tree)].flatMap((node): Link[] => {
+    if (imageLabels.has(node.identifier) && !linkLabels.has(node.identifier)) return [];
+    // Skip `[^1]: word`, a footnote that the parser mistakes for a link definition.
+    const isLink =
+      node.type === 'link' || (node.type === 'definition' && !node.identifier?.startsWith('^'));
+    if (isLink && node.url !== undefined) {
+      return [{ url: node.url, node }];
+    }
+    if (node.type === 'html') return internalLinksInHtml(node);
+    if (!isJsxElement(node) || node.name !== 'a') return [];
+    return (node.attributes ?? []).flatMap((attribute) =>
+      attribute.name === 'href' && typeof attribute.value === 'string'
+        ? [{ url: attribute.value, node: attribute }]
+        : [],
+    );
+  });
+}
+
+const isScheduledAfter = ({ date }: LinkedArticle, day: string): boolean =>
+  date !== undefined && date.day > day;
+
+export function buildLinkIndex(targets: LinkTargets): LinkIndex {
+  const { articles, plainPages, terms, topics, comparison, day, content } = targets;
+  const published = [...articles.values()].filter(
+    (article) => !article.isDraft && !isScheduledAfter(article, day),
+  );
+  const usedTopicIds = new Set(published.flatMap(({ topicIds }) => topicIds));
+  // A tag or category has a page only if a published article uses it.
+  const archives = (folder: string, list: readonly Topic[]) =>
+    list
+      .filter(({ id }) => usedTopicIds.has(id))
+      .map(({ slug }) => [`/${folder}/${slug}/`, null] as const);
+  const pageEntries: (readonly [string, readonly string[] | null])[] = [
+    ...[...plainPages].map(([slug, { anchors }]) => [`/${slug}/`, anchors] as const),
+    ...staticPagePaths().map((page) => [page, null] as const),
+    ['/glossary/', terms.map(({ slug }) => slug)],
+    ['/parameters/', PARAMETER_NAMES],
+    ...[...articles].map(([slug, { anchors }]) => [`/articles/${slug}/`, anchors] as const),
+    ...[...topics.series.keys()].map((slug) => [`/series/${slug}/`, null] as const),
+    ...(comparison?.pages ?? []),
+    ...archives('tags', topics.tags),
+    ...archives('categories', topics.categories),
+  ];
+  const pages = new Map(pageEntries);
+  const files = content && siteFilePaths([...pages.keys()], content);
+  return { ...targets, pages, files, messageCache: new Map() };
+}
+
+function explainBrokenAnchor(
+  encodedAnchor: string,
+  anchors: readonly string[] | null | undefined,
+  pageName: string,
+): BrokenLink | undefined {
+  const anchor = safeDecodeUrl(encodedAnchor);
+  if (!anchors || anchor === '' || anchors.includes(anchor)) return undefined;
+  // Accept anchors that the build generates for footnotes and for simulation storyboards.
+  const isGeneratedAnchor = anchors.some((known) => anchor.startsWith(`${known}-story`));
+  if (isGeneratedAnchor || anchor.startsWith('user-content-fn')) return undefined;
+  // A share link has the form `#<id of a simulation>=…`.
+  if (anchors.some((known) => anchor.startsWith(known.endsWith('=') ? known : `${known}=`)))
+    return undefined;
+  // Percent-encode decomposed accents, or the wrong and suggested anchors would look the same.
+  const shown = anchor === normalizeUnicode(anchor) ? anchor : encodedAnchor;
+  const candidates = anchors.filter((known) => !known.endsWith('=')).map((known) => `#${known}`);
+  return {
+    message: `${pageName} has no anchor "#${shown}"; ${didYouMean(`#${normalizeUnicode(anchor)}`, candidates)}`,
+  };
+}
+
+function explainBrokenPath(
+  path: string,
+  from: LinkedArticle,
+  { articles, day, pages, messageCache }: LinkIndex,
+): BrokenLink | undefined {
+  if (pages.has(path)) {
+    const slug = articleSlugOfUrl(path);
+    const article = articles.get(slug);
+    // `draftLinkWarnings` reports links to drafts.
+    if (!article || article.isDraft || from.isDraft) return undefined;
+    // The target only has to exist by the time the linking article is published.
+    const earliestPublicationDay = [day, from.date?.day ?? ''].sort().at(-1) ?? '';
+    return isScheduledAfter(article, earliestPublicationDay)
+      ? {
+          message: `"${slug}" will not be published until ${article.date?.day}; wait until then or remove the link`,
+        }
+      : undefined;
+  }
+  if (pages.has(`${path}/`)) return { message: `page URLs must end with a slash; use "${path}/"` };
+  const message = messageCache.get(path) ?? explainMissingPage(path, [...pages.keys()]);
+  messageCache.set(path, message);
+  return { message, missingPage: path };
+}
+
+const pathOfUrl = (url: string): string => safeDecodeUrl(url.replace(/[?#].*/s, ''));
+
+function isFilePath(path: string, { files }: LinkIndex): boolean {
+  return /^\/(?!\/).*\.[a-z0-9]+$/.test(path) || files?.includes(path) === true;
+}
+
+/** Gives the page's URL if a link names the page's source file instead. */
+function explainSourceFileLink(url: string, { pages }: LinkIndex): string | undefined {
+  const page = pageUrlMeantBy(pathOfUrl(url), pages);
+  const [anchor = ''] = /#.*/.exec(url) ?? [];
+  return page && `"${url}" is not the URL of a page; use "${page}${anchor}"`;
+}
+
+function explainMissingLinkedFile(url: string, site: LinkIndex): string | undefined {
+  const path = pathOfUrl(url);
+  const message =
+    site.files && isFilePath(path, site) ? explainMissingFile(path, site.files) : undefined;
+  return message && (explainSourceFileLink(url, site) ?? message);
+}
+
+/** Explains why a link in an article is broken, or returns undefined if it works. */
+export function explainBrokenUrl(
+  url: string,
+  from: LinkedArticle,
+  site: LinkIndex,
+): BrokenLink | undefined {
+  if (/^(?:https?|ftp|mailto):/i.test(url)) return undefined;
+  if (url.startsWith('#')) {
+    return explainBrokenAnchor(url.slice(1), from.anchors, 'this article');
+  }
+  if (!url.startsWith('/') || url.startsWith('//')) {
+    return {
+      message:
+        explainSourceFileLink(url, site) ??
+        `"${url}" is not a supported link; start it with a slash, as in "/articles/…/", or with https://`,
+    };
+  }
+  const [, anchor = ''] = url.split('#');
+  const path = pathOfUrl(url);
+  // `linkProblems` warns about a missing file.
+  if (isFilePath(path, site)) return undefined;
+  return (
+    explainBrokenPath(path, from, site) ?? explainBrokenAnchor(anchor, site.pages.get(path), path)
+  );
+}
+
+/**
+ * True if earlier releases accepted this broken link: it uses one of its target's
+ * `toleratedAnchors`, or its query ends like a file name. Also true for a link to a product page
+ * that an author's unrelated file in content/products may have displaced.
+ */
+export function isToleratedLink(url: string, from: LinkedArticle, site: LinkIndex): boolean {
+  const [page = '', anchor = ''] = url.split('#');
+  if (/^\/(?!\/).*\?.*\.[a-z0-9]+$/.test(page)) return true;
+  if (site.comparison?.hasUnrelatedFiles && page.startsWith('/products/')) return true;
+  const target = page === '' ? from : site.articles.get(articleSlugOfUrl(page));
+  if (!target?.toleratedAnchors?.includes(safeDecodeUrl(anchor))) return false;
+  return page === '' || explainBrokenUrl(page, from, site) === undefined;
+}
+
+function explainBrokenImageLink(
+  url: string,
+  { file }: LinkingArticle,
+  { content }: LinkIndex,
+): BrokenLink | undefined {
+  const message = content && explainInvalidImage(url, file, content);
+  return message === undefined ? undefined : { message };
+}
+
+export function linkProblems(tree: MdxNode, from: LinkingArticle, site: LinkIndex): Problem[] {
+  return linksIn(tree).flatMap(({ url, node, isRawHtml }) => {
+    // The host may serve a file that is not part of the project, so this is only a warning.
+    const warning = explainMissingLinkedFile(url, site);
+    if (warning) return [{ ...locationOfNode(from.file, node), message: warning, isWarning: true }];
+    const explain = isLocalImageLink(url) ? explainBrokenImageLink : explainBrokenUrl;
+    const brokenLink = explain(url, from, site);
+    if (!brokenLink) return [];
+    const problem = { ...locationOfNode(from.file, node), ...brokenLink };
+    // Earlier releases accepted any link in raw HTML, so such an article must still build.
+    const isWarning = isRawHtml ?? isToleratedLink(url, from, site);
+    return [isWarning ? { ...problem, isWarning: true, isBrokenLink: true } : problem];
+  });
+}
+
+/** Returns the links in a text, with their positions. */
+export const locatedLinksIn = (tree: MdxNode, file: ArticleFile): ArticleLink[] =>
+  linksIn(tree).map(({ url, node }) => ({ url, location: locationOfNode(file, node) }));
+
+/** Returns one warning for all links to drafts, at the first of them. */
+export function draftLinkWarnings(
+  links: readonly ArticleLink[],
+  { articles }: LinkIndex,
+): Problem[] {
+  const draftLinks = links.filter(({ url }) => articles.get(articleSlugOfUrl(url))?.isDraft);
+  const [first, ...others] = draftLinks;
+  if (!first) return [];
+  const slugs = new Set(draftLinks.map(({ url }) => `"${articleSlugOfUrl(url)}"`));
+  const subject =
+    others.length > 0
+      ? `this link and ${others.length} more lead to drafts`
+      : 'this link leads to a draft';
+  const message = `${subject}, and will be published as plain text; to keep a link, publish its draft (${[...slugs].join(', ')})`;
+  return [{ ...first.location, message, isWarning: true }];
+}
+
+/** The publication details of a file that is not an article. */
+export const ALWAYS_PUBLISHED = { isDraft: false, date: undefined, topicIds: [] } as const;
+
+/** Reports broken links in a YAML file. */
+export function yamlLinkProblems(links: readonly ArticleLink[], site: LinkIndex): Problem[] {
+  return links.flatMap(({ url, location }) => {
+    const brokenLink = explainBrokenUrl(url, { ...ALWAYS_PUBLISHED, anchors: null }, site);
+    return brokenLink ? [{ ...location, ...brokenLink }] : [];
+  });
+}
+
+/** Warns about broken links from YAML files to articles, which authors may delete. */
+export function articleLinkWarnings(links: readonly ArticleLink[], site: LinkIndex): Problem[] {
+  if (site.articles.size === 0) return [];
+  return yamlLinkProblems(links, site).map((problem) => ({ ...problem, isWarning: true }));
+}

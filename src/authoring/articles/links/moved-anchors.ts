@@ -1,0 +1,80 @@
+import * as v from 'valibot';
+import { describeValue } from '#model/schema';
+import type { BrokenLink, Problem } from '../../problems.ts';
+import type { ValidatedYaml } from '../../yaml/validate.ts';
+import type { SourceLocation } from '../../yaml/tree.ts';
+
+const withoutHash = (anchor: string): string => anchor.replace(/^#/, '');
+
+/** Prefixes a bare anchor name with "#". Paths and URLs are returned unchanged. */
+const toLink = (target: string): string =>
+  /^(?:\/|#|https?:)/.test(target) ? target : `#${target}`;
+
+const NO_TARGET_MESSAGE =
+  'this anchor has no target; enter a target in quotes, such as "#setup" or "/articles/other/#setup" (YAML treats an unquoted "#" as the start of a comment)';
+
+const notAMappingMessage = ({ input }: { readonly input: unknown }): string =>
+  `expected a mapping of old anchors to new anchors but found ${describeValue(input)}; write one "old-anchor: new-anchor" pair on each line`;
+
+/** Schema of the `movedAnchors` front matter key. Its output maps each old anchor to a link. */
+export const MOVED_ANCHORS_SCHEMA = v.pipe(
+  v.custom<object>((input) => input instanceof Object && !Array.isArray(input), notAMappingMessage),
+  v.record(
+    v.pipe(
+      v.string(),
+      v.regex(
+        /^#?[^\s#]+$/,
+        ({ input }) =>
+          `${describeValue(input)} is not a valid anchor; enter a name that contains no spaces or "#" characters`,
+      ),
+      v.transform(withoutHash),
+    ),
+    v.pipe(v.string(NO_TARGET_MESSAGE), v.regex(/[^#\s]/, NO_TARGET_MESSAGE), v.transform(toLink)),
+  ),
+);
+
+/** One entry of `movedAnchors`, with its position in the file. */
+export interface MovedAnchor {
+  readonly from: string;
+  readonly to: string;
+  readonly fromLocation: SourceLocation;
+  readonly toLocation: SourceLocation;
+}
+
+export function movedAnchorsOf({
+  data,
+  locationOf,
+}: ValidatedYaml<{ movedAnchors?: Record<string, string> | undefined }>): MovedAnchor[] {
+  return Object.entries(data.movedAnchors ?? {}).flatMap(([from, to]) => {
+    if (typeof to !== 'string') return [];
+    const path = ['movedAnchors', from];
+    return [{ from, to, fromLocation: locationOf(path, 'key'), toLocation: locationOf(path) }];
+  });
+}
+
+interface ArticleAnchors {
+  readonly movedAnchors: readonly MovedAnchor[];
+  /** The anchors in the article's text, or null if the text could not be parsed. */
+  readonly ownAnchors: readonly string[] | null;
+  /** Heading anchors that earlier releases accepted as old anchors, so they only get a warning. */
+  readonly renderedOnlyAnchors: readonly string[];
+}
+
+/** Reports entries whose old anchor is still in use or whose target does not exist. */
+export function movedAnchorProblems(
+  { movedAnchors, ownAnchors, renderedOnlyAnchors }: ArticleAnchors,
+  explainBrokenLink: (link: string) => BrokenLink | undefined,
+  isTolerated: (link: string) => boolean,
+): Problem[] {
+  return movedAnchors.flatMap(({ from, to, fromLocation, toLocation }) => {
+    if (ownAnchors?.includes(from)) {
+      const message = `"${from}" is listed as moved, but this article still has an anchor with that name; remove it from "movedAnchors"`;
+      return [{ ...fromLocation, message, isWarning: renderedOnlyAnchors.includes(from) }];
+    }
+    const brokenLink = explainBrokenLink(to);
+    if (!brokenLink) return [];
+    // An owner may delete the page that a section moved to.
+    const isWarning = brokenLink.missingPage !== undefined || isTolerated(to);
+    return [{ ...toLocation, ...brokenLink, isWarning }];
+  });
+}

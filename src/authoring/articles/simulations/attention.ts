@@ -1,0 +1,85 @@
+// Reads and checks the attributes that control a figure's focus and layers.
+import { planOf, withServerIds, type Plan } from '#model';
+import { withAuthorNames } from '#model/schema';
+import { DIAGRAM_LAYERS, PART_NAMES, partsNamed, type DiagramLayer } from '#presentation';
+import { unknownNameProblems, type Problem } from '../../problems.ts';
+import type { AttributeWithLocation, MdxComponentUsage } from '../mdx-component-usages.ts';
+import {
+  loadReferencedScenario,
+  runTimedActions,
+  type ScenarioNameAndFirstRun,
+} from './run-reference.ts';
+
+const layerNamesIn = (list = ''): string[] => list.split(/[\s,]+/).filter(Boolean);
+
+/** Returns the layers in a `reveal` or `hide` attribute. */
+export const layersIn = (list: string | undefined): DiagramLayer[] =>
+  DIAGRAM_LAYERS.filter((layer) => layerNamesIn(list).includes(layer));
+
+/** No diagram draws a part called "none", so that name highlights nothing. */
+const validNamesFor = (plans: readonly Plan[]): string[] => [
+  ...PART_NAMES,
+  'none',
+  ...plans.flatMap(({ parts }) => Object.keys(parts)),
+];
+
+function parseFocus(list: string, plans: readonly Plan[]): string[] {
+  const valid = validNamesFor(plans);
+  return list
+    .split(',')
+    .map((name) => name.trim())
+    .filter(Boolean)
+    .map(
+      (name) =>
+        [name, ...plans.map((plan) => withServerIds(plan, name))].find((candidate) =>
+          valid.includes(candidate),
+        ) ?? name,
+    );
+}
+
+/** Returns the names in a `focus` attribute, with IDs in place of the names of the simulations' servers. */
+export const focusNamesIn = (
+  list = '',
+  simulations: readonly ScenarioNameAndFirstRun[] = [],
+): string[] =>
+  parseFocus(
+    list,
+    simulations.map((simulation) => planOf(loadReferencedScenario(simulation))),
+  );
+
+/** True if a design has the part. A backup can be started in any design, and is drawn only then. */
+const hasPart = (plan: Plan, name: string): boolean =>
+  name === 'backup' ||
+  partsNamed(runTimedActions(plan, []).frameAt(plan.scenario.start), name).length > 0;
+
+/** Reports unknown names, and warns about standard names for which none of the plans has a part. */
+export function focusProblems(
+  focus: AttributeWithLocation | undefined,
+  plans: readonly (Plan | null)[],
+): Problem[] {
+  if (!focus || !plans.every((plan) => plan !== null)) return [];
+  const named = (id: string): string =>
+    plans.reduce((text, plan) => withAuthorNames(plan, text), id);
+  const valid = validNamesFor(plans);
+  return parseFocus(focus.value, plans).flatMap((name) => {
+    const problems = valid.includes(name)
+      ? []
+      : unknownNameProblems(focus.location, named(name), 'part', valid.map(named));
+    if (problems.length > 0 || name === 'none' || plans.some((plan) => hasPart(plan, name)))
+      return problems;
+    const message = `the diagram has no "${named(name)}" to highlight; choose a part that the scenario has, or "none"`;
+    return [{ ...focus.location, message, isWarning: true }];
+  });
+}
+
+/** Reports unknown layers and parts. */
+export function attentionProblems({ attributes }: MdxComponentUsage, plan: Plan | null): Problem[] {
+  const { focus, reveal, hide } = attributes;
+  const layers = reveal ?? hide;
+  const layerProblems = layers
+    ? layerNamesIn(layers.value).flatMap((name) =>
+        unknownNameProblems(layers.location, name, 'layer', DIAGRAM_LAYERS),
+      )
+    : [];
+  return [...layerProblems, ...focusProblems(focus, [plan])];
+}

@@ -1,0 +1,25 @@
+import { parseTimedAction, traitsOf, type Plan } from '#model';
+import type { Problem } from '../../problems.ts';
+import type { MdxComponentUsage } from '../mdx-component-usages.ts';
+import { scriptedRunOfLink, startsWithAction } from './run-reference.ts';
+
+/** Warns if a `<Do>` without `run` also plays actions that do not repair the one that it names. */
+export function impliedRunWarnings(
+  { component, attributes: { action, run } }: MdxComponentUsage,
+  plan: Plan,
+): Problem[] {
+  if (component !== 'Do' || !action || run) return [];
+  const impliedRun = scriptedRunOfLink(plan, action.value);
+  const otherActions = (impliedRun?.do.slice(1) ?? []).filter(
+    (text) => traitsOf(parseTimedAction(plan, text).action).role !== 'repair',
+  );
+  if (!impliedRun || otherActions.length === 0) return [];
+  const singleRun = plan.scenario.tries.find(
+    (other) => other.do.length === 1 && startsWithAction(plan, other, action.value),
+  );
+  const alternative = singleRun
+    ? `run="${singleRun.id}"`
+    : `a "try" entry with "do: [0s ${action.value}]" to the scenario and name it in "run"`;
+  const message = `<Do> plays the scenario’s first run, which continues with "${otherActions.join(', ')}"; to keep that, add run="${impliedRun.id}", or to play only this action, add ${alternative}`;
+  return [{ ...action.location, message, isWarning: true }];
+}

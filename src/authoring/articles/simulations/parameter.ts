@@ -1,0 +1,61 @@
+import type { Plan } from '#model';
+import {
+  isParameterName,
+  PARAMETER_REGISTRY,
+  parametersWith,
+  type ParameterName,
+} from '#model/parameters';
+import { findParameterConflicts, ParameterError, parseParameter } from '#model/schema';
+import type { ContentFolder } from '../../content-files.ts';
+import type { Problem } from '../../problems.ts';
+import { loadScenario } from '../../scenarios/load.ts';
+import type { ArticleSimulationIndex } from './simulation-plan.ts';
+import type { MdxComponentUsage } from '../mdx-component-usages.ts';
+
+/**
+ * Returns a parameter's value in the embedded simulation `id` (default: the article's first). If
+ * there is no such simulation, returns the parameter's default value.
+ */
+export function articleParameterValue(
+  article: ArticleSimulationIndex | undefined,
+  name: ParameterName,
+  id?: string,
+  content?: ContentFolder,
+): number {
+  const embedded = article?.simulations.find(
+    (simulation) => id === undefined || simulation.id === id,
+  );
+  if (!embedded) return PARAMETER_REGISTRY[name].default;
+  const { parameters, profile } = loadScenario(embedded.scenario, content);
+  return parametersWith(parameters, profile)[name];
+}
+
+/** Parses the comma-separated `choices` attribute of a `<Parameter>`. */
+export function parseParameterChoices(name: ParameterName, text: string): readonly number[] {
+  return text.split(',').map((choice) => parseParameter(name, choice.trim()).value);
+}
+
+/** Reports `<Parameter choices>` values that are invalid or conflict with other parameters. */
+export function parameterChoiceProblems(
+  { attributes }: MdxComponentUsage,
+  plan: Plan | null,
+): Problem[] {
+  const { of, choices } = attributes;
+  if (!of || !choices || !isParameterName(of.value)) return [];
+  const name = of.value;
+  try {
+    const values = parseParameterChoices(name, choices.value);
+    if (!plan) return [];
+    const { parameters } = plan.scenario;
+    if (!(name in parameters)) {
+      const message = `the scenario "${plan.scenario.id}" does not use the parameter "${name}", so choosing a value would have no effect; remove "choices", or set simulation="…" to a simulation that uses this parameter`;
+      return [{ ...choices.location, message, isWarning: true }];
+    }
+    return values
+      .flatMap((value) => findParameterConflicts({ ...parameters, [name]: value }, [name]))
+      .map(({ message }) => ({ ...choices.location, message }));
+  } catch (error) {
+    if (!(error instanceof ParameterError)) throw error;
+    return [{ ...choices.location, message: error.message }];
+  }
+}

@@ -1,0 +1,167 @@
+import { parse, YAMLParseError } from 'yaml';
+import type { Milliseconds, Plan } from '#model';
+import { readExpectation } from '#model/schema';
+import {
+  describeFailedExpectations,
+  endingAt,
+  eventThatDecidedOutcome,
+  type NarratedRun,
+} from '#presentation';
+import type { Problem } from '../../problems.ts';
+import { unknownRunProblems } from './simulation-checks.ts';
+import type { AttributeWithLocation, MdxComponentUsage } from '../mdx-component-usages.ts';
+
+const wrongAnswers = (text: string): readonly string[] =>
+  text
+    .split(';')
+    .map((answer) => answer.trim())
+    .filter((answer) => answer !== '');
+
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d: 86_400 };
+
+/** Matches each number and unit at the start of a text, such as "1 min" and "30 s" in "1 min 30 s". */
+const LEADING_DURATION_PART =
+  /(?:\sand)?\s?(\d+(?:\.\d+)?)\s?([smhd]|(?:sec|second|min|minute|hour|day)s?)(?!\p{L})/giuy;
+
+/** Returns the duration in seconds that an answer starts with, if any. */
+function secondsIn(answer: string): number | undefined {
+  const duration = answer.replace(/^(?:after )?(?:about )?/i, '').replace(/^(?:an?|one) /i, '1 ');
+  let total: number | undefined;
+  let previousUnit = Infinity;
+  for (const [, count, name = ''] of duration.matchAll(LEADING_DURATION_PART)) {
+    const unit = SECONDS_PER_UNIT[name.charAt(0).toLowerCase()] ?? 0;
+    // A larger unit starts another duration, as in "30 s and 2 days of lost mail".
+    if (unit >= previousUnit) break;
+    total = (total ?? 0) + Number(count) * unit;
+    previousUnit = unit;
+  }
+  return total;
+}
+
+/**
+ * Sorts quiz choices by duration, then by text, so that the order does not reveal the answer.
+ * Choices without a duration come last.
+ */
+export function sortedAnswers(right: string, wrong: string): readonly string[] {
+  const rankOf = (answer: string): number => secondsIn(answer) ?? Number.MAX_VALUE;
+  return [right.trim(), ...wrongAnswers(wrong)].toSorted(
+    (a, b) => rankOf(a) - rankOf(b) || a.localeCompare(b, 'en', { numeric: true }),
+  );
+}
+
+/**
+ * Returns the downtime in milliseconds that an answer such as "About 30 s" predicts. Returns null if
+ * the answer names no duration, or if the question's `expect` attribute is not about an outage.
+ */
+export function parseDowntimeFromAnswer(answer: string, expect: string): number | null {
+  const seconds = secondsIn(answer);
+  if (seconds === undefined || !/\b(?:outage|service):/.test(expect)) return null;
+  return Math.round(seconds * 1_000);
+}
+
+/** Parses an `expect` attribute, such as `at: 1m, owner: NODE2`. Returns null if invalid. */
+function parseExpectAttribute(text: string): unknown {
+  try {
+    return parse(`{ ${text} }`);
+  } catch (error) {
+    if (error instanceof YAMLParseError) return null;
+    throw error;
+  }
+}
+
+/** Returns the time that an `expect` attribute checks, measured from the first action, if any. */
+export function expectedTimeOf(plan: Plan, expect: string): Milliseconds | undefined {
+  return readExpectation(plan, parseExpectAttribute(expect)).expected?.at;
+}
+
+/** Explains a quiz that has no `because`: the state at the time that it asks about, or else the run. */
+export function defaultExplanationOf(run: NarratedRun, expect: string): string | undefined {
+  const time = expectedTimeOf(run.plan, expect);
+  let event = eventThatDecidedOutcome(run);
+  if (time !== undefined) {
+    const instant = (run.firstActionAt ?? run.plan.scenario.start) + time;
+    const { state, headline, cause, detail } = endingAt(run, instant);
+    if (state !== 'unfinished') return [headline, cause, detail].filter(Boolean).join(' ');
+    event = run.timeline.moments.findLast(({ at }) => at <= instant);
+  }
+  return event && `${event.text}. ${event.why}`;
+}
+
+/** Adds an example like the author's `expect` attribute to a message, unless it already has one. */
+function withExample(message: string, expect: string): string {
+  const example = /\boutage\b/.test(expect)
+    ? 'outage: { atLeast: 30s, atMost: 1m }'
+    : 'at: 5m, owner: NODE1';
+  return message.includes(example)
+    ? message
+    : `${message}; an example of a valid value is "${example}"`;
+}
+
+/**
+ * Runs the simulation to check a quiz question's expected result. A mismatch causes only a warning,
+ * because the model may have changed.
+ */
+function expectationProblems(
+  plan: Plan,
+  runId: string,
+  { value, location }: AttributeWithLocation,
+): Problem[] {
+  const scriptedRun = plan.scenario.tries.find(({ id }) => id === runId);
+  if (!scriptedRun) return [];
+  const data = parseExpectAttribute(value);
+  if (data === null)
+    return [{ ...location, message: withExample('"expect" is not valid YAML', value) }];
+  const parsed = readExpectation(plan, data);
+  if (parsed.expected === null) return [{ ...location, message: withExample(parsed.error, value) }];
+  return describeFailedExpectations(plan, { ...scriptedRun, expect: [parsed.expected] }).map(
+    (failure) => ({
+      ...location,
+      message: `"expect" does not match the simulation: ${failure}; check the quiz’s answer`,
+      isWarning: true,
+    }),
+  );
+}
+
+/** Reports each incorrect answer that repeats an earlier answer, ignoring case and spacing. */
+function duplicateAnswerProblems(
+  right: string,
+  { value, location }: AttributeWithLocation,
+): Problem[] {
+  const answers = [right.trim(), ...wrongAnswers(value)];
+  const keys = answers.map((answer) => answer.toLowerCase().replaceAll(/\s+/g, ' '));
+  return keys.flatMap((key, index) => {
+    const first = keys.indexOf(key);
+    if (first === index) return [];
+    const where =
+      first === 0 ? 'is in both "right" and "wrong"' : 'appears more than once in the "wrong" list';
+    const message = `the answer "${answers[index]}" ${where}; remove or change the duplicate`;
+    return [{ ...location, message, isWarning: true }];
+  });
+}
+
+/** Warns if the only incorrect answer looks like a list. A comma in a number has no space after it. */
+function commaSeparatedAnswerProblems({ value, location }: AttributeWithLocation): Problem[] {
+  if (value.includes(';') || !/,(?!\d)/.test(value)) return [];
+  const message = `"${value}" is shown as one answer; separate answers with semicolons, or add a semicolon at the end to keep it as one`;
+  return [{ ...location, message, isWarning: true }];
+}
+
+/** Checks the run, the answers and the expected result of a `<Predict>`. */
+export function predictionQuizProblems(
+  { attributes }: MdxComponentUsage,
+  plan: Plan | null,
+): Problem[] {
+  const { run, compare, expect, right, wrong } = attributes;
+  const wrongAnswerCount = wrong ? wrongAnswers(wrong.value).length : 1;
+  const message = `the "wrong" attribute has ${wrongAnswerCount} answers; list one to three, separated by semicolons`;
+  return [
+    ...unknownRunProblems(plan, run),
+    ...unknownRunProblems(plan, compare),
+    ...(wrong && (wrongAnswerCount < 1 || wrongAnswerCount > 3)
+      ? [{ ...wrong.location, message }]
+      : []),
+    ...(wrong ? duplicateAnswerProblems(right?.value ?? '', wrong) : []),
+    ...(wrong ? commaSeparatedAnswerProblems(wrong) : []),
+    ...(plan && run && expect ? expectationProblems(plan, run.value, expect) : []),
+  ];
+}

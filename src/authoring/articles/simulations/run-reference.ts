@@ -1,0 +1,86 @@
+import {
+  actionsOfScriptedRun,
+  formatAction,
+  parseAction,
+  parseTimedAction,
+  planOf,
+  withServerIds,
+  type Plan,
+  type Scenario,
+  type Try,
+} from '#model';
+import { memoise, narrateRun, type NarratedRun } from '#presentation';
+import { cachedPlanOf, loadScenario } from '../../scenarios/load.ts';
+
+/** An article, its Markdown export and its embed pages all show the same runs. */
+const runOfScript = memoise((scenario: Scenario, json: string): NarratedRun => {
+  const plan = cachedPlanOf(scenario);
+  return narrateRun({
+    plan,
+    actions: actionsOfScriptedRun(plan, { do: JSON.parse(json) as string[] }),
+  });
+});
+
+const withRunFirst = memoise((scenario: Scenario, first: Try): Scenario => ({
+  ...scenario,
+  tries: [first, ...scenario.tries.filter((other) => other !== first)],
+}));
+
+/** Simulates actions such as `0s power-off NODE1`, and returns the run with its events described. */
+export const runTimedActions = ({ scenario }: Plan, timedActions: readonly string[]): NarratedRun =>
+  runOfScript(scenario, JSON.stringify(timedActions));
+
+export interface ScenarioNameAndFirstRun {
+  readonly scenario: string;
+  /** The ID of the scripted run to move to the front of the scenario's list of runs. */
+  readonly first?: string | undefined;
+}
+
+/** Identifies a scenario and one of its scripted runs (an entry under the `try` key). */
+export interface ScriptedRunReference extends ScenarioNameAndFirstRun {
+  /** The ID of a scripted run. Defaults to the scenario's first one. */
+  readonly run?: string | undefined;
+}
+
+/** Loads a scenario and moves the scripted run named by `first` to the front. */
+export function loadReferencedScenario({
+  scenario: name,
+  first,
+}: ScenarioNameAndFirstRun): Scenario {
+  const scenario = loadScenario(name);
+  const firstRun = scenario.tries.find(({ id }) => id === first);
+  if (!firstRun || firstRun === scenario.tries[0]) return scenario;
+  return withRunFirst(scenario, firstRun);
+}
+
+/**
+ * Returns the scripted run that a `<Do>` plays: the one that it names, or else the scenario's first
+ * if that continues its action. Returns undefined if the link performs only its own action.
+ */
+export function scriptedRunOfLink(plan: Plan, action: string, run?: string): Try | undefined {
+  const { tries } = plan.scenario;
+  if (run !== undefined) return tries.find(({ id }) => id === run);
+  const [first, second] = tries[0]?.do ?? [];
+  if (!first || !second) return undefined;
+  const firstAction = formatAction(parseTimedAction(plan, first).action);
+  return firstAction === formatAction(parseAction(plan, action)) ? tries[0] : undefined;
+}
+
+/** Finds a scripted run and executes it, so that a page can show the result without playing it. */
+export function executeReferencedRun({ run, ...reference }: ScriptedRunReference): {
+  readonly scriptedRun: Try;
+  readonly run: NarratedRun;
+} {
+  const plan = planOf(loadReferencedScenario(reference));
+  const scriptedRun = plan.scenario.tries.find(({ id }) => run === undefined || id === run);
+  if (!scriptedRun) throw new Error(`${reference.scenario} has no "try" entry ${run ?? ''}`);
+  return { scriptedRun, run: runTimedActions(plan, scriptedRun.do) };
+}
+
+/** True if a scripted run starts with an action, which need not be a valid one. */
+export function startsWithAction(plan: Plan, scriptedRun: Try, action: string): boolean {
+  const firstAction = scriptedRun.do[0]?.replace(/^\S+\s+/, '') ?? '';
+  return (
+    withServerIds(plan, firstAction).toLowerCase() === withServerIds(plan, action).toLowerCase()
+  );
+}

@@ -1,0 +1,118 @@
+import type { Plan } from '#model';
+import { didYouMean } from '#model/schema';
+import type { MdxComponentDefinition } from '#widgets/widget.ts';
+import { unknownNameProblems, type Problem } from '../../problems.ts';
+import type { ScenarioLibrary } from '../../scenarios/load.ts';
+import { attentionProblems } from './attention.ts';
+import { attributeNamesOf, MDX_COMPONENTS, SIMULATION_COMPONENTS } from '../components.ts';
+import { idOfSimulation, scenarioNameOf } from './simulation-plan.ts';
+import type { AttributeWithLocation, MdxComponentUsage } from '../mdx-component-usages.ts';
+
+export interface ArticleSimulations {
+  /** Maps each simulation ID to its runnable scenario, or to null if that failed to load. */
+  readonly plans: ReadonlyMap<string, Plan | null>;
+  /** If a scenario failed to load, all scenario IDs. Accepting them avoids follow-on errors. */
+  readonly fallbackIds: readonly string[];
+}
+
+/** Reports a `run` attribute that does not match any scripted run of the scenario. */
+export function unknownRunProblems(
+  plan: Plan | null,
+  run: AttributeWithLocation | undefined,
+): Problem[] {
+  if (!run || !plan) return [];
+  const { id: scenario, tries } = plan.scenario;
+  const ids = tries.map(({ id }) => id);
+  if (ids.includes(run.value)) return [];
+  const message = `scenario "${scenario}" has no "try" entry named "${run.value}"; ${didYouMean(run.value, ids)}`;
+  return [{ ...run.location, message }];
+}
+
+/** Checks that the scenario named in an MDX tag exists and has at least one scripted run. */
+export function scenarioProblems(
+  use: MdxComponentUsage,
+  { ids, plans }: ScenarioLibrary,
+): Problem[] {
+  const { scenario } = use.attributes;
+  if (!scenario) return [];
+  const plan = plans.get(scenario.value);
+  if (!plan) return unknownNameProblems(scenario.location, scenario.value, 'scenario', ids);
+  if (plan.scenario.tries.length > 0) return [];
+  const message = `scenario "${scenario.value}" has no run to show; add a "try" entry to it`;
+  return [{ ...scenario.location, message }];
+}
+
+/** Reports an ID that is not valid or that another simulation already has. */
+function idProblems(
+  { value, location }: AttributeWithLocation,
+  takenIds: Pick<ReadonlySet<string>, 'has'>,
+  isScenarioName = false,
+): Problem[] {
+  if (!/^[A-Za-z0-9][A-Za-z0-9.-]*$/.test(value)) {
+    const allowed = 'only the letters A–Z, digits, dots and hyphens';
+    const message = isScenarioName
+      ? `the scenario name "${value}" cannot be used as the simulation’s ID; add id="…" with ${allowed}`
+      : `"${value}" is not a valid ID; use ${allowed}`;
+    return [{ ...location, message }];
+  }
+  const message = `another simulation in this article already has the ID "${value}"; set a unique id="…"`;
+  return takenIds.has(value) ? [{ ...location, message }] : [];
+}
+
+/** Checks the IDs of the interactive widgets that have no scenario, such as `<Votes>`. */
+function widgetIdProblems(
+  uses: readonly MdxComponentUsage[],
+  simulationIds: Iterable<string>,
+): Problem[] {
+  const takenIds = new Set(simulationIds);
+  return uses.flatMap(({ component, attributes: { id } }) => {
+    const { isInteractive }: MdxComponentDefinition = MDX_COMPONENTS[component];
+    if (!id || !isInteractive || SIMULATION_COMPONENTS.includes(component)) return [];
+    const problems = idProblems(id, takenIds);
+    takenIds.add(id.value);
+    return problems;
+  });
+}
+
+/** Collects the simulations of an article and checks their scenarios and IDs. */
+export function collectAndCheckSimulations(
+  uses: readonly MdxComponentUsage[],
+  library: ScenarioLibrary,
+): { simulations: ArticleSimulations; problems: Problem[] } {
+  const plans = new Map<string, Plan | null>();
+  const problems: Problem[] = [];
+  for (const use of uses.filter(({ component }) => SIMULATION_COMPONENTS.includes(component))) {
+    problems.push(...scenarioProblems(use, library), ...attentionProblems(use, null));
+    const id = idOfSimulation(use);
+    if (!id) continue;
+    problems.push(...idProblems(id, plans, id === use.attributes['scenario']));
+    const plan = library.plans.get(scenarioNameOf(use, library.ids) ?? '') ?? null;
+    if (!plans.has(id.value)) plans.set(id.value, plan);
+  }
+  problems.push(...widgetIdProblems(uses, plans.keys()));
+  const hasUnloadedScenario = [...plans.keys()].some((id) => plans.get(id) === null);
+  return { simulations: { plans, fallbackIds: hasUnloadedScenario ? library.ids : [] }, problems };
+}
+
+/** Finds the plan of the simulation that an MDX tag refers to (default: the first one). */
+export function findReferencedSimulation(
+  use: MdxComponentUsage,
+  { plans, fallbackIds }: ArticleSimulations,
+): { plan: Plan | null; problems: Problem[] } {
+  const { simulation } = use.attributes;
+  if (simulation) {
+    const plan = plans.get(simulation.value);
+    if (plan !== undefined) return { plan, problems: [] };
+    if (fallbackIds.includes(simulation.value)) return { plan: null, problems: [] };
+    const { location, value } = simulation;
+    return {
+      plan: null,
+      problems: unknownNameProblems(location, value, 'simulation', [...plans.keys()]),
+    };
+  }
+  const first = [...plans.values()][0];
+  if (first !== undefined) return { plan: first, problems: [] };
+  const acceptsScenario = attributeNamesOf(MDX_COMPONENTS[use.component]).includes('scenario');
+  const message = `<${use.component}> needs a simulation, but this article has none; add a <Simulation>${acceptsScenario ? ' or set scenario="…"' : ''}`;
+  return { plan: null, problems: [{ ...use.location, message }] };
+}

@@ -1,0 +1,153 @@
+import {
+  DurationError,
+  LIMITS,
+  describeCount,
+  type Instant,
+  type Milliseconds,
+  type Plan,
+} from '#model';
+import { parseDurationWithHints } from '#model/schema';
+import {
+  runMetricForDisplay,
+  withUnitsSpelledOut,
+  describeElapsedTime,
+  buildWaterfallChartBars,
+  type Frame,
+  type RunMetricName,
+  type NarratedRun,
+} from '#presentation';
+import { catchErrorMessage, unknownNameProblems, type Problem } from '../../problems.ts';
+import type { ScenarioLibrary } from '../../scenarios/load.ts';
+import type { ValidatedYaml } from '../../yaml/validate.ts';
+import type { ArticleFrontMatter } from '../front-matter-schema.ts';
+import {
+  runTimedActions,
+  executeReferencedRun,
+  type ScriptedRunReference,
+} from './run-reference.ts';
+import {
+  scenarioProblems,
+  findReferencedSimulation,
+  unknownRunProblems,
+  type ArticleSimulations,
+} from './simulation-checks.ts';
+import type { AttributeWithLocation, MdxComponentUsage } from '../mdx-component-usages.ts';
+
+/** Identifies a point in time in a run. */
+export interface ScriptedRunTimeReference extends ScriptedRunReference {
+  /** The time after the first action, such as `25s` or `+25s`. */
+  readonly at: string;
+}
+
+/** Parses a time after the first action, such as `25s` or `+25s`. */
+export function parseTimeAfterFirstAction(text: string): Milliseconds {
+  return parseDurationWithHints(text.replace(/^\+/, ''));
+}
+
+const startOf = (run: NarratedRun): Instant => run.firstActionAt ?? run.plan.scenario.start;
+
+/** Calculates the value that a `<Reading>` shows at the time `at` (default: the end of the run). */
+export function calculateInlineRunValue(
+  name: RunMetricName,
+  { at, ...reference }: ScriptedRunReference & { readonly at?: string | undefined },
+): ReturnType<typeof runMetricForDisplay> & { readonly after: Milliseconds | undefined } {
+  const after = at === undefined ? undefined : parseTimeAfterFirstAction(at);
+  const value = runMetricForDisplay(name, executeReferencedRun(reference).run, after);
+  return { ...value, text: withUnitsSpelledOut(value.text), after };
+}
+
+/** Returns the cluster diagram's data at a time in a simulation run, and the formatted time. */
+export function staticDiagramFrameAt({ at, ...reference }: ScriptedRunTimeReference): {
+  frame: Frame;
+  time: string;
+} {
+  const { run } = executeReferencedRun(reference);
+  const from = startOf(run);
+  const instant = from + parseTimeAfterFirstAction(at);
+  return { frame: run.frameAt(instant), time: describeElapsedTime(instant, from) };
+}
+
+export function timeAttributeProblems({ value, location }: AttributeWithLocation): Problem[] {
+  const message =
+    catchErrorMessage(() => parseTimeAfterFirstAction(value), DurationError) ??
+    (parseTimeAfterFirstAction(value) > LIMITS.longestRun &&
+      `"${value}" exceeds the maximum run length of 11 years`);
+  return message ? [{ ...location, message }] : [];
+}
+
+/** Finds an MDX tag's scenario from its `scenario` attribute or the simulation it refers to. */
+export function resolveFigureScenario(
+  use: MdxComponentUsage,
+  simulations: ArticleSimulations,
+  library: ScenarioLibrary,
+): { plan: Plan | null; problems: Problem[] } {
+  const { scenario } = use.attributes;
+  if (scenario) {
+    const plan = library.plans.get(scenario.value) ?? null;
+    return { plan, problems: scenarioProblems(use, library) };
+  }
+  return findReferencedSimulation(use, simulations);
+}
+
+/** Checks the scenario, run and time of a `<Still>` or `<Reading>`. */
+export function staticFigureProblems(
+  use: MdxComponentUsage,
+  simulations: ArticleSimulations,
+  library: ScenarioLibrary,
+): Problem[] {
+  const { run, at, show } = use.attributes;
+  const { plan, problems } = resolveFigureScenario(use, simulations, library);
+  if (show?.value === 'databases' && plan?.storageGroups.length === 0) {
+    const message = 'this scenario has no replicated storage group; use one that has, such as lcr';
+    return [{ ...show.location, message }];
+  }
+  return [...problems, ...unknownRunProblems(plan, run), ...(at ? timeAttributeProblems(at) : [])];
+}
+
+/** Checks the scenario, run and time of the article's thumbnail (the `still` front matter key). */
+export function thumbnailProblems(
+  { data: { still = {} }, locationOf }: ValidatedYaml<ArticleFrontMatter>,
+  { ids, plans }: ScenarioLibrary,
+): Problem[] {
+  const valueOf = (key: keyof typeof still): AttributeWithLocation | undefined => {
+    const value = still[key];
+    return value === undefined ? undefined : { value, location: locationOf(['still', key]) };
+  };
+  const at = valueOf('at');
+  return [
+    ...unknownNameProblems(locationOf(['still', 'scenario']), still.scenario, 'scenario', ids),
+    ...unknownRunProblems(plans.get(still.scenario ?? '') ?? null, valueOf('run')),
+    ...(at ? timeAttributeProblems(at) : []),
+  ];
+}
+
+function phaseNumberProblems(stills: AttributeWithLocation | undefined): Problem[] {
+  if (!stills || stills.value.split(',').every((still) => /^[1-9]\d*$/.test(still.trim())))
+    return [];
+  const message = `"${stills.value}" is not a list of phase numbers; use the form stills="1, 3, 6"`;
+  return [{ ...stills.location, message }];
+}
+
+/** Checks that a `<Waterfall>` names a valid run and has one list item per failover phase. */
+export function waterfallChartProblems(
+  use: MdxComponentUsage,
+  simulations: ArticleSimulations,
+  library: ScenarioLibrary,
+): Problem[] {
+  const { run, stills } = use.attributes;
+  const { plan, problems } = resolveFigureScenario(use, simulations, library);
+  const allProblems = [
+    ...problems,
+    ...unknownRunProblems(plan, run),
+    ...phaseNumberProblems(stills),
+  ];
+  const scriptedRun = plan?.scenario.tries.find(({ id }) => run === undefined || id === run.value);
+  if (allProblems.length > 0 || !plan || !scriptedRun || use.listItemCount === 0)
+    return allProblems;
+  const phases = buildWaterfallChartBars(runTimedActions(plan, scriptedRun.do));
+  if (phases.length === use.listItemCount) return [];
+  const times = phases.map(({ from }) => describeElapsedTime(from, 0)).join(', ');
+  const message = `the list has ${describeCount(use.listItemCount, 'item')}, but the run "${scriptedRun.id}" has ${describeCount(phases.length, 'phase')}; write one item for each phase (the phases start at ${times})`;
+  // A correction to the model can change the number of phases, and the article must still build.
+  return [{ ...use.location, message, isWarning: true }];
+}

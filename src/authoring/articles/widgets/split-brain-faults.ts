@@ -1,0 +1,46 @@
+import {
+  parseSplitBrainRun,
+  SPLIT_BRAIN_PRODUCTS,
+  type SplitBrainProductId,
+} from '#widgets/split-brain/index.ts';
+import { Fault } from '#widgets/split-brain/widget.ts';
+import type { Problem } from '../../problems.ts';
+import type { MdxComponentUsage } from '../mdx-component-usages.ts';
+
+const listAlternatives = (values: readonly string[]): string =>
+  values.map((value) => `"${value}"`).join(' or ');
+
+/** Warns if a `<Fault>` names a fault, setting or repair that its product's simulation lacks. */
+export function unsupportedFaultWarnings({ attributes }: MdxComponentUsage): Problem[] {
+  // A missing attribute or an unknown value is reported by another check.
+  const hasUnknownValue = Object.entries(Fault.choices).some(
+    ([name, values]) => attributes[name] && !values.includes(attributes[name].value),
+  );
+  const { product, does, setting, until } = attributes;
+  if (!product || !does || hasUnknownValue) return [];
+  const run = parseSplitBrainRun(
+    product.value as SplitBrainProductId,
+    [does.value, setting?.value].join('; '),
+  );
+  const { name, faults, choices, repairOf } = SPLIT_BRAIN_PRODUCTS[run.product];
+  const settings = choices.flatMap(([, , ...nonDefaultValues]) => nonDefaultValues);
+  const warningAt = ({ location }: typeof does, text: string): Problem[] => [
+    { ...location, message: `the ${name} simulation ${text}`, isWarning: true },
+  ];
+  if (run.fault && !Object.hasOwn(faults, run.fault))
+    return warningAt(
+      does,
+      `does not support the fault "${does.value}"; use ${listAlternatives(Object.keys(faults))}`,
+    );
+  if (setting && !settings.includes(setting.value))
+    return warningAt(
+      setting,
+      `does not support setting="${setting.value}"; set it to ${listAlternatives(settings)}`,
+    );
+  if (until && !(run.fault && repairOf(run)))
+    return warningAt(
+      until,
+      'does not support the "until" attribute with these "does" and "setting" values, because there is no recovery to show; remove "until"',
+    );
+  return [];
+}

@@ -1,0 +1,33 @@
+import type { DisplayStatus } from '../display-status.ts';
+
+/** One quorum vote. An `uncounted` vote is available, but is not part of a majority. */
+export interface VoteView {
+  readonly id: string;
+  readonly state: 'counted' | 'uncounted' | 'missing';
+}
+
+/** The vote count of one partition. */
+export interface TallyView {
+  readonly verdict: string;
+  /** The names of the partition's nodes. */
+  readonly members: readonly string[];
+  /** The index of the site that holds all these nodes and no other partition, or -1. */
+  readonly site: number;
+  readonly tone: DisplayStatus;
+  readonly counted: number;
+  /** The highest possible count, if it is not known which node has lost its vote. */
+  readonly atMost?: number;
+  readonly total: number;
+  readonly needed: number;
+  /** The number of votes that dynamic quorum has removed from the total. */
+  readonly removed: number;
+  /** True if the count would omit running members, because quorum is forced. */
+  readonly isSuspended?: boolean;
+}
+
+/** The votes of the whole cluster, across all its partitions. */
+export interface QuorumView {
+  /** The state of each voter's vote, by ID. A node or witness without a vote has no entry. */
+  readonly votes: Readonly<Partial<Record<string, VoteView['state']>>>;
+  readonly tallies: readonly TallyView[];
+}

@@ -1,0 +1,64 @@
+import { usesDynamicQuorum, type Execution, type Plan, type World } from '#model';
+import { diagramNameOf } from '../diagram-names.ts';
+import type { QuorumView, TallyView, VoteView } from './quorum-view.ts';
+import {
+  hasVoteCount,
+  runningPartitionsOf,
+  strandedPartitionsOf,
+  votesOfMembers,
+  type PartitionVotes,
+} from './votes.ts';
+
+function configuredVotesOf({ nodes, nodeOf, quorum }: Plan): number {
+  return nodes.filter((id) => nodeOf[id]?.weight !== 0).length + (quorum?.witness ? 1 : 0);
+}
+
+function tallyOf(
+  plan: Plan,
+  { members, votes }: PartitionVotes,
+  all: readonly PartitionVotes[],
+): TallyView {
+  const { tone, counted, total, needed, isForced, hasRemovedVote } = votes;
+  const undecided = isForced ? 'Forced quorum' : 'Needs witness';
+  const running = all.flatMap((partition) => partition.members);
+  return {
+    verdict: tone === 'online' ? 'Quorum' : tone === 'failed' ? 'No quorum' : undecided,
+    members: members.map((id) => diagramNameOf(plan, id)),
+    site: plan.scenario.sites.findIndex(
+      ({ parts }) =>
+        members.length > 0 && running.every((id) => parts.includes(id) === members.includes(id)),
+    ),
+    tone,
+    counted,
+    total,
+    needed,
+    removed: usesDynamicQuorum(plan) ? Math.max(0, configuredVotesOf(plan) - total) : 0,
+    isSuspended: isForced && hasRemovedVote,
+  };
+}
+
+function voteStateOf(id: string, partitions: readonly PartitionVotes[]): VoteView['state'] {
+  const states = partitions.map(({ votes: { voters, tone } }) => {
+    const state = voters.find((voter) => voter.id === id)?.state;
+    return state === 'counted' && tone === 'failed' ? 'uncounted' : state;
+  });
+  return (['counted', 'uncounted'] as const).find((state) => states.includes(state)) ?? 'missing';
+}
+
+/** Returns every vote and one tally for each partition, or null if the cluster counts no votes. */
+export function quorumView(execution: Execution, world: World): QuorumView | null {
+  const { plan } = execution.run;
+  if (!hasVoteCount(plan)) return null;
+  const running = runningPartitionsOf(execution, world);
+  const positionOf = ({ members: [first = ''] }: PartitionVotes): number =>
+    plan.nodes.indexOf(first);
+  const found = [...running, ...strandedPartitionsOf(execution, world, running)];
+  const partitions =
+    found.length > 0
+      ? found.toSorted((a, b) => positionOf(a) - positionOf(b))
+      : [{ members: [], votes: votesOfMembers(plan, world, []) }];
+  return {
+    votes: Object.fromEntries(world.voters.value.map((id) => [id, voteStateOf(id, partitions)])),
+    tallies: partitions.map((partition) => tallyOf(plan, partition, partitions)),
+  };
+}

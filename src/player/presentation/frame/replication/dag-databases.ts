@@ -1,0 +1,183 @@
+import {
+  databaseCopiesOf,
+  DAY,
+  describeCount,
+  describeDuration,
+  describeList,
+  isMounted,
+  logSourceOf,
+  newestLogAtTime,
+  serverHostingCopy,
+  stillHasPurgedMailbox,
+  type Execution,
+  type Instant,
+  type Plan,
+  type World,
+} from '#model';
+import type { DisplayStatus } from '../display-status.ts';
+
+/** The display state of a database copy. */
+type CopyDisplayState = 'mounted' | 'passive' | 'lagged' | Exclude<DisplayStatus, 'online'>;
+/** The states that some views treat differently from others with the same look. */
+type CopyCondition = 'behind' | 'up-to-date' | 'server-down';
+type CopyCell = readonly [state: CopyDisplayState, statusText: string, condition?: CopyCondition];
+
+/** The table of database copies in a database availability group (DAG). */
+export interface DagDatabasesView {
+  readonly rows: readonly {
+    readonly id: string;
+    /** The number of servers that have the database mounted. */
+    readonly mountedCount: number;
+    /** One entry per server, in server order. */
+    readonly copies: readonly {
+      readonly id: string;
+      readonly state: CopyDisplayState;
+      readonly statusText: string;
+      readonly condition?: CopyCondition | undefined;
+      readonly isLagged: boolean;
+      /** The activation preference, from 1. Undefined if the server has no copy. */
+      readonly preference?: number | undefined;
+      /** The copy's place in best copy selection, from 1, while the selected copy is mounting. */
+      readonly rank: number | null;
+    }[];
+  }[];
+  /** Two caption lines: how many databases are mounted, and what that means for users. */
+  readonly status: readonly [string, string];
+  readonly tone: DisplayStatus;
+}
+
+/** True if the cluster has databases that fail over individually, as in a DAG. */
+export const hasDagDatabases = ({ movingDatabases }: Plan): boolean => movingDatabases.length > 0;
+
+function copyCellOf(
+  context: { readonly plan: Plan; readonly world: World },
+  id: string,
+  at: Instant,
+): CopyCell {
+  const { world } = context;
+  const copy = world.databaseCopies.find((candidate) => candidate.id === id);
+  if (!copy) return ['passive', ''];
+  const { disk, state, movement, lag } = copy;
+  const { system, service, partition } = serverHostingCopy(world, copy);
+  if (movement.value === 'removed') return ['offline', 'removed'];
+  if (disk.value === 'restoring' || disk.value === 'seeding') return ['pending', disk.value];
+  if (disk.value !== 'works') return ['failed', `disk ${disk.value}`];
+  if (system.value !== 'up' || service.value !== 'running')
+    return ['offline', 'offline', 'server-down'];
+  if (state.value === 'mounted') return ['mounted', 'mounted'];
+  if (state.value === 'mounting') return ['pending', 'mounting'];
+  if (movement.value === 'suspended') return ['offline', 'suspended', 'behind'];
+  const hasMailbox = lag > 0 ? stillHasPurgedMailbox(context, copy, at) : null;
+  if (hasMailbox !== null)
+    return hasMailbox ? ['lagged', 'mailbox intact'] : ['pending', 'mailbox deleted'];
+  const source = logSourceOf(context, copy);
+  // A green copy would suggest that the database is available.
+  const isDismounted =
+    source !== undefined &&
+    databaseCopiesOf(world, copy.database).every(
+      (other) => !isMounted(other) && other.state.value !== 'mounting',
+    );
+  if (lag > 0 && !isDismounted)
+    return ['lagged', lag % DAY === 0 ? `${lag / DAY}-day lag` : `${describeDuration(lag)} lag`];
+  // A database copy cannot know about logs written on the other side of a network partition.
+  const reachableCopies = databaseCopiesOf(world, copy.database).filter(
+    (other) => serverHostingCopy(world, other).partition === partition,
+  );
+  const logsBehind =
+    Math.max(...reachableCopies.map((other) => newestLogAtTime(context, other, at))) -
+    newestLogAtTime(context, copy, at);
+  if (logsBehind > 0) return ['pending', `${describeCount(logsBehind, 'log')} behind`, 'behind'];
+  if (isDismounted) return ['offline', 'dismounted'];
+  const isMountedOnlyElsewhere =
+    databaseCopiesOf(world, copy.database).some(isMounted) && !reachableCopies.some(isMounted);
+  return source && !isMountedOnlyElsewhere
+    ? ['passive', 'up to date', 'up-to-date']
+    : ['offline', 'not replicating'];
+}
+
+/** States the worst fact about the passive copies. */
+function describePassiveCopies(rows: DagDatabasesView['rows']): string {
+  const copies = rows.flatMap((row) => row.copies);
+  const down = copies.filter(
+    ({ state, condition }) => condition !== 'behind' && ['failed', 'offline'].includes(state),
+  ).length;
+  const count = down || copies.filter(({ condition }) => condition === 'behind').length;
+  if (count === 0) return 'users can access mail';
+  return `${describeCount(count, 'passive copy is', 'passive copies are')} ${down > 0 ? 'down' : 'behind'}`;
+}
+
+/** Summarises how many databases are mounted and, if all are, the state of the passive copies. */
+function describeMountState(
+  rows: DagDatabasesView['rows'],
+  service: World['service']['value'],
+): Pick<DagDatabasesView, 'status' | 'tone'> {
+  const databaseCount = rows.length;
+  const mountedTwiceCount = rows.filter(({ mountedCount }) => mountedCount > 1).length;
+  const dismounted = rows.filter(({ mountedCount }) => mountedCount === 0).map(({ id }) => id);
+  const verb = mountedTwiceCount === 1 ? 'is' : 'are';
+  const subject =
+    mountedTwiceCount === databaseCount
+      ? 'Every database is'
+      : `${mountedTwiceCount} of ${databaseCount} databases ${verb}`;
+  if (mountedTwiceCount > 0)
+    return {
+      tone: 'failed',
+      status: [`${subject} mounted twice`, 'split-brain: one active copy in each site'],
+    };
+  if (dismounted.length === databaseCount)
+    return { tone: 'failed', status: ['No database is mounted', 'users cannot access mail'] };
+  const mountedCaption = `${databaseCount - dismounted.length} of ${databaseCount} databases mounted`;
+  if (dismounted.length > 0)
+    return {
+      tone: 'pending',
+      status: [
+        `${describeList(dismounted)} ${dismounted.length > 1 ? 'are' : 'is'} unavailable`,
+        mountedCaption,
+      ],
+    };
+  if (service === 'down')
+    return { tone: 'failed', status: ['Users cannot reach the servers', mountedCaption] };
+  if (service === 'degraded')
+    return { tone: 'pending', status: ['Some users cannot reach their server', mountedCaption] };
+  return { tone: 'online', status: ['All databases are mounted', describePassiveCopies(rows)] };
+}
+
+/** Returns the servers in the order in which Active Manager ranked them for a mount in progress. */
+function rankingOf({ occurrences }: Execution, world: World, database: number): readonly string[] {
+  const mounting = databaseCopiesOf(world, database).find(
+    ({ state }) => state.value === 'mounting',
+  );
+  const event = mounting && occurrences[mounting.state.since];
+  return event?.kind === 'copy-selected' ? (mounting?.ranking ?? []) : [];
+}
+
+/** Returns the table of database copies, or null if the cluster is not a DAG. */
+export function dagDatabasesView(
+  execution: Execution,
+  world: World,
+  at: Instant,
+): DagDatabasesView | null {
+  const { plan } = execution.run;
+  if (!hasDagDatabases(plan)) return null;
+  const rows = plan.movingDatabases.map(({ id, number }) => ({
+    id,
+    mountedCount: databaseCopiesOf(world, number).filter(({ state }) => state.value === 'mounted')
+      .length,
+    copies: plan.nodes.map((node) => {
+      const part = `${id}.${node}`;
+      const [displayState, statusText, condition] = copyCellOf({ plan, world }, part, at);
+      const rank = rankingOf(execution, world, number).indexOf(node) + 1 || null;
+      const { lag = 0, preference } = world.databaseCopies.find((copy) => copy.id === part) ?? {};
+      return {
+        id: part,
+        state: displayState,
+        statusText,
+        condition,
+        isLagged: lag > 0,
+        preference,
+        rank,
+      };
+    }),
+  }));
+  return { rows, ...describeMountState(rows, world.service.value) };
+}

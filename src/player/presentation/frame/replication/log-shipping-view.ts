@@ -1,0 +1,110 @@
+import type { LogContent, DataLoss } from '#model';
+import type { DiskView } from '../storage/disk-view.ts';
+import type { Fraction } from '../display-status.ts';
+
+/** The data that a failure of the active copy would lose, or has lost. */
+export interface DataLossView {
+  readonly caption: string;
+  /** Null if nothing is lost or the loss is unknown. */
+  readonly loss: DataLoss | null;
+  /** True if the loss has happened, and false or absent if it is only possible. */
+  readonly isLost?: boolean;
+  /** True while the transport dumpster has yet to redeliver the missing mail. */
+  readonly awaitsRedelivery?: boolean;
+}
+
+/** A transaction log on one disk, or a stack of consecutive logs that starts with `log`. */
+export interface LogFileView extends LogContent {
+  /**
+   * A log is `safe` (in both copies), `at-risk` (only in this copy), `current` (being written),
+   * `damaged`, `lost` (with no usable copy), `destroyed` (with its disk, but without a loss),
+   * `unused` (intact, in an old copy) or `missing` (not yet on this disk).
+   */
+  readonly state:
+    | 'safe'
+    | 'at-risk'
+    | 'current'
+    | 'damaged'
+    | 'lost'
+    | 'destroyed'
+    | 'unused'
+    | 'missing';
+  /** True if Exchange had not closed this log, whatever has happened to it since. */
+  readonly isOpen?: boolean;
+  /** True if this log reached the other copy, whatever has happened to it since. */
+  readonly isCopied?: boolean;
+  /** The number of logs, which is more than 1 for a stack. */
+  readonly count: number;
+  /** The number of `edits` that are permanent mailbox deletions. */
+  readonly deletions: number;
+}
+
+export type LogStage = 'close' | 'copy' | 'inspect' | 'replay';
+
+/** The position of the log that is on its way to the passive database. */
+export interface LogTransit {
+  readonly log: number;
+  readonly stage: LogStage;
+  /** The progress within the stage. */
+  readonly progress: Fraction;
+}
+
+/** A sample mailbox, which shows whether a deletion has reached a database. */
+export interface MailboxView {
+  readonly name: string;
+  readonly isDeleted: boolean;
+}
+
+export interface DatabaseFileView {
+  readonly disk: DiskView;
+  /** True if `statusText` has a log's number. */
+  readonly namesLog?: boolean;
+  /** The state of the file, such as `mounted` or `up to log 5781`. */
+  readonly statusText: string;
+  readonly isMounted: boolean;
+  /** The state of the file, which colours its disk if the disk itself works. */
+  readonly tone: DiskView['tone'];
+  /** The progress of seeding, or null at other times. */
+  readonly seedProgress: Fraction | null;
+  /** Empty unless a mailbox has been deleted or replay is delayed. */
+  readonly mailboxes: readonly MailboxView[];
+}
+
+/** One set of disks. It keeps its place in the diagram when its role changes. */
+export interface CopySideView {
+  readonly node: string;
+  /** `former` was active before an activation ended replication. `spare` disks have never held a copy. */
+  readonly role: 'active' | 'passive' | 'former' | 'spare';
+  /** The Replication service, if this side holds the passive copy. */
+  readonly replicationService: { readonly id: string; readonly isRunning: boolean } | null;
+  /** The cable between the server and these disks. */
+  readonly path: { readonly id: string; readonly isCut: boolean } | null;
+  readonly logDisk: DiskView;
+  /** The newest logs on the log disk, oldest first. */
+  readonly logs: readonly LogFileView[];
+  readonly database: DatabaseFileView;
+}
+
+/** The two copies of a storage group in LCR, CCR or SCR, and the log that is moving between them. */
+export interface LogShippingView {
+  readonly sides: readonly [CopySideView, CopySideView];
+  readonly activeIndex: 0 | 1;
+  /** The link is `broken` if the servers are disconnected, and `stopped` by any other fault. */
+  readonly link: 'running' | 'suspended' | 'stopped' | 'broken' | 'seeding' | 'ended';
+  readonly transit: (LogTransit & { readonly file: LogFileView }) | null;
+  /** The number of logs that the former active node of a cluster wrote but never shipped. */
+  readonly lostLogs: number;
+  /** Each side's version of the first log whose number was reused after a lossy failover. */
+  readonly diverged: readonly [LogFileView, LogFileView] | null;
+}
+
+/** The replay of transaction logs into a database before it is mounted. */
+export interface LogReplayView {
+  readonly replayed: number;
+  readonly total: number;
+  /** True if the logs are replayed into a restored backup. */
+  readonly isFromBackup: boolean;
+  /** The logs that are being replayed, and their progress from the log disk to the database disk. */
+  readonly logInTransit: LogFileView;
+  readonly progress: Fraction;
+}

@@ -1,0 +1,37 @@
+import {
+  databaseFilesOf,
+  describeDuration,
+  HOUR,
+  type Execution,
+  type Instant,
+  type Milliseconds,
+  type World,
+} from '#model';
+import { animationProgress, eventTimeOf } from '../animation-progress.ts';
+import type { BackupView } from './disk-view.ts';
+
+const describeAge = (age: Milliseconds): string =>
+  age < HOUR ? 'recent' : `${describeDuration(age - (age % HOUR))} old`;
+
+/** Returns the backup of the first mailbox database, or null if there is no such database. */
+export function backupView(execution: Execution, world: World, at: Instant): BackupView | null {
+  const [database] = execution.run.plan.databases;
+  if (!database) return null;
+  const files = databaseFilesOf(world, database);
+  const { restoringSince, backingUpSince, jobEndsAt, backupAt } = files;
+  const isRolledForward = files.countedFrom === 'backup' && files.logsSinceBackup.value === 'kept';
+  const needsReplay =
+    isRolledForward && files.file.value !== 'gone' && files.state.value !== 'mounted';
+  const view = { database: database.id, isRolledForward, needsReplay };
+  const startEvent = restoringSince ?? backingUpSince;
+  if (startEvent === null)
+    return {
+      ...view,
+      job: null,
+      statusText: needsReplay ? 'restored' : describeAge(at - backupAt),
+    };
+  const startedAt = eventTimeOf(execution, startEvent);
+  const progress = animationProgress(at - startedAt, jobEndsAt - startedAt);
+  const kind = restoringSince === null ? 'backup' : 'restore';
+  return { ...view, job: { kind, progress }, statusText: `${Math.round(progress * 100)}%` };
+}

@@ -1,0 +1,45 @@
+import {
+  DAY,
+  describeDuration,
+  diskFreeBytes,
+  getById,
+  LOG_SIZE_BYTES,
+  MINUTE,
+  predictDiskFullTime,
+  SECOND,
+  type Instant,
+  type Milliseconds,
+  type Plan,
+  type World,
+} from '#model';
+import type { DiskSpaceView } from '../types.ts';
+
+/** The log disk size that the usage bar assumes: 36 GB, as in the `backupDuration` parameter. */
+const ASSUMED_DISK_BYTES = 36 * 2 ** 30;
+
+/** Formats the remaining time, dropping the seconds above one minute. */
+function describeTimeUntilFull(left: Milliseconds): string {
+  return describeDuration(left > MINUTE ? left - (left % MINUTE) : left);
+}
+
+/** Returns the disk space used on a log disk, or null if its space is unlimited. */
+export function diskSpaceView(
+  plan: Plan,
+  world: World,
+  id: string,
+  at: Instant,
+): DiskSpaceView | null {
+  const disk = getById(world.disks, id);
+  if (!disk.room) return null;
+  const context = { plan, world };
+  const freeBytes = diskFreeBytes(context, disk, at);
+  const fullAt = predictDiskFullTime(context, disk, at);
+  const used = Math.min(1, Math.max(0, 1 - freeBytes / ASSUMED_DISK_BYTES));
+  const isFull = freeBytes < LOG_SIZE_BYTES && (fullAt === null || fullAt - at < SECOND);
+  const isFullWithinDay = fullAt !== null && fullAt - at < DAY;
+  return {
+    used: Math.round(used * 100) / 100,
+    isFull,
+    timeUntilFull: !isFull && isFullWithinDay ? describeTimeUntilFull(fullAt - at) : '',
+  };
+}

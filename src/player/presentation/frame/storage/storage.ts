@@ -1,0 +1,228 @@
+import {
+  canAccessDisk,
+  databaseDisksOf,
+  databaseFilesOf,
+  getOrThrow,
+  getById,
+  type ArrayDefinition,
+  type DiskDefinition,
+  type Execution,
+  type Instant,
+  type Milliseconds,
+  type Plan,
+  type World,
+} from '#model';
+import { isNodeRunning } from '../../outcome/service-state.ts';
+import { failedPowerFeedsOf } from '../failed-components.ts';
+import { diagramNameOf } from '../diagram-names.ts';
+import { diskSpaceView } from './disk-space.ts';
+import { MOVE_ANIMATION_DURATION } from '../resources/group-move-animation.ts';
+import { animationProgress } from '../animation-progress.ts';
+import type { DiskView, DiskReservationCommandView, StorageView } from '../types.ts';
+import { arbitratingNodeOf } from '../quorum/witness.ts';
+import { diskStatus, type DiskStatus } from './disk-view.ts';
+
+/** The animation time of a reservation renewal or challenge. */
+const COMMAND_ANIMATION_DURATION: Milliseconds = 1_000;
+
+/** True if a disk was replaced and its database files are gone. */
+function isEmpty(plan: Plan, world: World, disk: string): boolean {
+  const { number } = getOrThrow(plan.parts, disk);
+  return plan.allDatabases.some((database) => {
+    const { file, logs } = databaseFilesOf(world, database);
+    const usesDiskFor = (contents: 'database' | 'logs'): boolean =>
+      databaseDisksOf({ plan, world }, database, contents).includes(number);
+    return (
+      (file.value === 'gone' && usesDiskFor('database')) ||
+      (logs.value === 'gone' && usesDiskFor('logs'))
+    );
+  });
+}
+
+/** Returns the first disk array, which is the shared storage. Others hold passive copies. */
+function firstArray({ scenario }: Plan): ArrayDefinition {
+  return scenario.arrays[0] as ArrayDefinition;
+}
+
+/** Returns the reason why the disk array is unavailable, or an empty string if it works. */
+export function arrayFaultOf(
+  plan: Plan,
+  world: World,
+  id = firstArray(plan).id,
+): 'failed' | 'no-power' | '' {
+  if (getOrThrow(world.arrays, id).value !== 'working') return 'failed';
+  return failedPowerFeedsOf(plan, world, id).length > 0 ? 'no-power' : '';
+}
+
+/** True if a disk holds a database file with a corrupt page. */
+function hasDamagedPage(plan: Plan, world: World, disk: string): boolean {
+  const { number } = getOrThrow(plan.parts, disk);
+  return plan.allDatabases.some(
+    (database) =>
+      databaseFilesOf(world, database).pages.value === 'damaged' &&
+      databaseDisksOf({ plan, world }, database, 'database').includes(number),
+  );
+}
+
+/** Returns the status colour of a disk, and a label unless the disk is working normally. */
+function diskStatusOf(plan: Plan, world: World, { id, root = id }: DiskDefinition): DiskStatus {
+  const works = [id, root].every((disk) => getById(world.disks, disk).state.value === 'working');
+  if (!works) return diskStatus('failed', 'failed');
+  const fault = arrayFaultOf(plan, world);
+  if (fault) return diskStatus(fault === 'failed' ? 'cut-off' : fault, 'offline');
+  if (isEmpty(plan, world, id)) return diskStatus('empty', 'offline');
+  if (id === plan.quorum?.disk && arbitratingNodeOf(world))
+    return diskStatus('arbitration', 'pending');
+  if (getById(world.disks, id).check.value === 'runs') return diskStatus('checking', 'pending');
+  const servers = world.nodes.filter(({ system }) => system.value !== 'down');
+  if (servers.length === 0) return diskStatus('offline', 'offline');
+  return servers.some(
+    (server) => canAccessDisk(plan, world, server, getById(world.disks, id)).holds,
+  )
+    ? diskStatus('working', 'online')
+    : diskStatus('cut-off', 'offline');
+}
+
+/**
+ * Names the node that holds a disk's reservation. A challenger may already have reserved the
+ * quorum disk, but does not own it until it wins arbitration.
+ */
+function diskOwnerOf(plan: Plan, world: World, disk: string): string | null {
+  const { renewer, reservation } = getById(world.disks, disk);
+  const holder = renewer.value ?? reservation.value;
+  const isChallenger = disk === plan.quorum?.disk && holder === arbitratingNodeOf(world)?.id;
+  return holder === null || isChallenger ? null : diagramNameOf(plan, holder);
+}
+
+/** Returns the caption under the disk array, such as "Quorum owner: NODE1". */
+function storageCaptionOf(plan: Plan, world: World): readonly [string, string] {
+  const disk = plan.quorum?.disk;
+  if (!disk) {
+    const broken = plan.scenario.disks.find(
+      ({ id }) => getById(world.disks, id).state.value !== 'working',
+    );
+    if (broken) return [`Disk ${broken.letter}`, 'failed'];
+    const owners = new Set(world.disks.map(({ id }) => diskOwnerOf(plan, world, id)));
+    const [owner] = owners;
+    return ['Disk owner:', owners.size > 1 ? 'mixed' : (owner ?? 'none')];
+  }
+  const role = plan.quorum?.model === 'disk' ? 'Quorum' : 'Witness';
+  return [`${role} owner:`, diskOwnerOf(plan, world, disk) ?? 'none'];
+}
+
+/** Returns the caption of a disk that is filling up. */
+function fillingDiskCaptionOf({ letter, space }: DiskView): readonly [string, string] {
+  return space?.isFull
+    ? [`Disk ${letter}`, 'full']
+    : [`Disk ${letter} full in`, space?.timeUntilFull ?? ''];
+}
+
+export function diskViews(plan: Plan, world: World, at: Instant): readonly DiskView[] {
+  return plan.scenario.disks.map((disk) => ({
+    id: disk.id,
+    letter: disk.letter,
+    holds: disk.holds,
+    ...diskStatusOf(plan, world, disk),
+    owner: diskOwnerOf(plan, world, disk.id),
+    hasDamagedPage: hasDamagedPage(plan, world, disk.id),
+    space: diskSpaceView(plan, world, disk.id, at),
+  }));
+}
+
+/** The placeholder for clusters whose nodes use only local disks. */
+const NO_ARRAY: StorageView = {
+  id: '',
+  tone: 'offline',
+  caption: ['', ''],
+  disks: [],
+};
+
+const FAULT_CAPTIONS = {
+  failed: ['Storage', 'failed'],
+  'no-power': ['Storage', 'has no power'],
+} as const;
+
+export function storageView(plan: Plan, world: World, at: Instant): StorageView {
+  if (plan.scenario.arrays.length === 0) return NO_ARRAY;
+  const array = firstArray(plan);
+  const fault = arrayFaultOf(plan, world);
+  const disks = diskViews(plan, world, at);
+  const filling = disks.find(
+    ({ space, tone }) => (space?.isFull || space?.timeUntilFull) && tone !== 'failed',
+  );
+  return {
+    id: array.id,
+    tone: fault ? 'failed' : 'online',
+    caption: fault
+      ? FAULT_CAPTIONS[fault]
+      : filling
+        ? fillingDiskCaptionOf(filling)
+        : storageCaptionOf(plan, world),
+    disks,
+  };
+}
+
+/** Returns a disk whose SCSI reservation the node is currently renewing, if any. */
+export function diskReservedByNode(
+  plan: Plan,
+  world: World,
+  node: string,
+): World['disks'][number] | undefined {
+  const nodeState = getById(world.nodes, node);
+  return world.disks.find(
+    (disk) =>
+      disk.renewer.value === node &&
+      isNodeRunning(world, node) &&
+      canAccessDisk(plan, world, nodeState, disk).holds,
+  );
+}
+
+/** Returns the animation state of a node's attempt to reserve the quorum disk, or null. */
+function challengeOf(
+  execution: Execution,
+  world: World,
+  node: string,
+  at: Instant,
+): DiskReservationCommandView | null {
+  const { agreement, agreementSince, stepEndsAt } = getById(world.nodes, node);
+  if (arbitratingNodeOf(world)?.id === node) {
+    const elapsed = at - agreementSince;
+    const hasReserved = agreement.value === 'reserved';
+    const waitProgress = hasReserved ? 1 : animationProgress(elapsed, stepEndsAt - agreementSince);
+    return {
+      kind: 'challenge',
+      position: animationProgress(elapsed, COMMAND_ANIMATION_DURATION),
+      waitProgress,
+    };
+  }
+  const resultEvent = execution.occurrences[agreement.since];
+  const hasJustWon =
+    resultEvent?.kind === 'quorum-taken' &&
+    resultEvent.subject === node &&
+    at < resultEvent.at + MOVE_ANIMATION_DURATION;
+  return hasJustWon ? { kind: 'won', position: 1, waitProgress: 1 } : null;
+}
+
+/** Returns the reservation renewal or challenge that a node is sending to the disks, or null. */
+export function reservationCommandView(
+  execution: Execution,
+  world: World,
+  node: string,
+  at: Instant,
+): DiskReservationCommandView | null {
+  const { plan } = execution.run;
+  if (!plan.quorum) return null;
+  const challenge = plan.quorum.disk === null ? null : challengeOf(execution, world, node, at);
+  if (challenge) return challenge;
+  const reservedDisk = diskReservedByNode(plan, world, node);
+  if (!reservedDisk) return null;
+  const { reservationRenewalPeriod: period } = plan.scenario.parameters;
+  const elapsed = (((at - reservedDisk.renewalBase) % period) + period) % period;
+  return elapsed <= COMMAND_ANIMATION_DURATION
+    ? {
+        kind: 'renewal',
+        position: animationProgress(elapsed, COMMAND_ANIMATION_DURATION),
+        waitProgress: null,
+      }
+    : null;
+}

@@ -1,0 +1,31 @@
+import { PlayerDriver } from '../../support/player.ts';
+import { expectUsable } from '../../support/layout.ts';
+import { expect, test } from '../../support/test.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+for (const deviceTag of ['@phone', '@desktop @deep'])
+  test(`Suspending the standby copy stops a mailbox deletion from being replayed ${deviceTag}`, async ({
+    page,
+  }, { project }) => {
+    await page.goto('embed/scr/');
+    const player = new PlayerDriver(page, 'scr');
+    await player.ready();
+    const { diagram } = player;
+    const heightOf = (): Promise<number> => player.root.evaluate((root) => root.clientHeight);
+    const initialHeight = await heightOf();
+    const expectStableLayout = async (): Promise<void> => {
+      await expectUsable(page, project);
+      expect(await heightOf()).toBe(initialHeight);
+    };
+    await expect(diagram.locator('[data-part="L-2"]')).toContainText(/5,760.*24\sh/);
+    await expectStableLayout();
+    await player.button('Permanently delete a mailbox').click();
+    await player.expectEnding('damaged');
+    expect(await heightOf()).toBe(initialHeight);
+    await player.mainButton.press('Enter');
+    await expect(player.mainButton).toHaveAttribute('data-suggests', 'recover-mailbox SG1');
+    await expect(diagram.locator('del')).toHaveCount(1);
+    await expect(diagram.locator('.usable-count')).toContainText('4,560');
+    await expectStableLayout();
+  });

@@ -1,0 +1,64 @@
+import { openPlayer } from '../../support/player.ts';
+import { centre } from '../../support/sheet.ts';
+import { expect, test } from '../../support/test.ts';
+import { WITH_PANEL } from '../../support/windows.ts';
+
+test.use(WITH_PANEL);
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+for (const deviceTag of ['@desktop', '@phone @deep'])
+  test(`Changing a parameter updates the text, draws the previous timeline and takes one click to undo ${deviceTag}`, async ({
+    page,
+  }) => {
+    const player = await openPlayer(page);
+    const parameter = page.getByTitle('Select a different value');
+    const box = await parameter.boundingBox();
+    expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
+    const detection = page.locator('.waterfall .length').first();
+    const outage = page.locator('[data-value="outage"][data-run="pull-the-plug"]').first();
+    const originalTrack = player.root.locator('.original-track');
+    await player.revealControls();
+    const height = await player.root.evaluate(({ clientHeight }) => clientHeight);
+    await player.leaveSheet();
+
+    await parameter.selectOption('20');
+    await expect(detection).toHaveText('6.7 s → 24 s');
+    await expect(outage).toHaveText('45 seconds → 1 minute 2 seconds');
+    expect(await outage.textContent(), 'each number stays with its unit').not.toMatch(/\d /);
+    await player.slider.press('End');
+    await expect(player.root.locator('.outage')).toContainText('1 min 2 s');
+    const reasons = await player.openReasons();
+    await expect(reasons.locator('.downtime-bar b').first()).toHaveText('24 s');
+    await page.keyboard.press('Escape');
+    await expect(originalTrack).toBeVisible();
+    await expect(player.root.locator('.timeline-pin')).toHaveText('Before the change: 45 s');
+    expect(await player.root.evaluate(({ clientHeight }) => clientHeight)).toBe(height);
+
+    await player.leaveSheet();
+    await page.getByRole('button', { name: 'Undo', exact: true }).press('Enter');
+    await expect(parameter).toHaveValue('6');
+    await expect(parameter).toBeFocused();
+    await expect(detection).toHaveText('6.7 s');
+    await expect(originalTrack).toHaveCount(0);
+
+    await parameter.selectOption('2');
+    await player.button('Undo change').press('Enter');
+    await expect(parameter).toHaveValue('6');
+    await expect(outage).toHaveText('45 seconds');
+  });
+
+for (const overflowAnchor of ['auto', 'none'])
+  test(`A parameter stays in place while the player above it grows, with overflow-anchor: ${overflowAnchor} @phone`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    const player = await openPlayer(page);
+    await page
+      .locator('html')
+      .evaluate(({ style }, value) => style.setProperty('overflow-anchor', value), overflowAnchor);
+    const parameter = page.getByTitle('Select a different value');
+    const top = await centre(parameter);
+    await parameter.selectOption('20');
+    await expect(player.narration).toBeVisible();
+    await expect.poll(async () => (await parameter.boundingBox())?.y).toBeCloseTo(top, 0);
+  });

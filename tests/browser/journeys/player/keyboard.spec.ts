@@ -1,0 +1,150 @@
+import type { Locator } from '@playwright/test';
+import { ExpectedRun } from '../../support/expected-run.ts';
+import {
+  FIRST_SIMULATION_ID,
+  openPlayer,
+  openPlayerWithClockPaused,
+} from '../../support/player.ts';
+import { expectFocusAlwaysVisible, tabTo, collectTabStops } from '../../support/keyboard.ts';
+import { expect, test } from '../../support/test.ts';
+import { panelProblemsOf } from '../../support/panel.ts';
+
+const POWER_OFF_NODE1 = 'power-off NODE1';
+const expected = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1);
+
+test('A failover can be started, stepped through and reset by keyboard alone @desktop', async ({
+  page,
+}) => {
+  const player = await openPlayerWithClockPaused(page);
+  const { keyboard } = page;
+  await tabTo(page, player.actionLink(POWER_OFF_NODE1));
+  await keyboard.press('Enter');
+  await page.clock.runFor(1_000);
+  await player.expectState({ playing: true, service: 'down' });
+  await expect(player.actionLink(POWER_OFF_NODE1)).toBeFocused();
+
+  await tabTo(page, player.button('Pause'));
+  await keyboard.press('Enter');
+  await page.clock.resume();
+  await player.expectState({ playing: false });
+  await expect(player.button('Play')).toBeFocused();
+
+  await tabTo(page, player.button('Next step'));
+  const before = await player.playbackPosition();
+  await keyboard.press('Enter');
+  await expect.poll(() => player.playbackPosition()).toBeGreaterThan(before);
+  const after = await player.playbackPosition();
+  await tabTo(page, player.button('Previous step'), 'Shift+Tab');
+  await keyboard.press('Space');
+  await expect.poll(() => player.playbackPosition()).toBeLessThan(after);
+
+  await tabTo(page, player.button('Next step'));
+  while ((await player.root.getAttribute('data-phase')) !== 'done') {
+    await keyboard.press('Enter');
+  }
+  await player.expectState({ service: 'online', owner: 'NODE2' });
+
+  await tabTo(page, player.button('Reset'));
+  await keyboard.press('Enter');
+  await player.expectState({ phase: 'rest', owner: 'NODE1' });
+  await expect(player.button('Pause animation')).toBeFocused();
+});
+
+test('The timeline responds to the arrow, Home and End keys and reports its position @desktop', async ({
+  page,
+}) => {
+  const player = await openPlayer(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await player.actionLink(POWER_OFF_NODE1).press('Enter');
+  await tabTo(page, player.slider);
+
+  await page.keyboard.press('End');
+  await player.expectState({ phase: 'done', owner: 'NODE2', instant: expected.end });
+  await expect(player.slider).toHaveAttribute('aria-valuetext', /^\d+:\d\d, Step \d of \d/);
+  await page.keyboard.press('ArrowLeft');
+  await expect.poll(() => player.playbackPosition()).toBeLessThan(expected.end);
+  await page.keyboard.press('Home');
+  await player.expectState({ service: 'down', owner: 'NODE1', phase: 'fault' });
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Tab');
+  await expect(player.slider).not.toBeFocused();
+});
+
+test('The event log and action list work by keyboard without losing focus @desktop', async ({
+  page,
+}) => {
+  const player = await openPlayer(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await tabTo(page, player.button('Break something'));
+  await page.keyboard.press('Enter');
+  await expect(player.actions.locator('[data-action="power-off NODE1"]')).toBeFocused();
+  await page.keyboard.press('Space');
+  await player.expectEnding('restored');
+  await expect(player.button('Break something')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await tabTo(page, player.actions.locator('[data-action="cut private"]'));
+  await page.keyboard.press('Enter');
+
+  await tabTo(page, player.button('More'));
+  await page.keyboard.press('Enter');
+  await tabTo(page, player.eventsButton);
+  await page.keyboard.press('Enter');
+  await expect(player.log).toContainText('You disconnect the private network');
+  const powerOffText = expected.sentence('node-powered-off').text;
+  await expect(player.log.locator('ol button:not([tabindex="-1"])')).toHaveCount(1);
+  await tabTo(page, player.log.locator('button[tabindex="0"]'));
+  for (const key of ['Home', 'ArrowDown', 'ArrowRight', 'ArrowUp', 'ArrowLeft'])
+    await page.keyboard.press(key);
+  await page.keyboard.press('Enter');
+  await expect(player.whyButton(powerOffText)).toHaveAttribute('aria-expanded', 'true');
+});
+
+test('The focus indicator is visible at every tab stop in an article @desktop', async ({
+  page,
+}) => {
+  // Disable transitions, or the focused element could still be moving when checked.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPlayer(page);
+  const stops = await collectTabStops(page);
+  expect(stops.length).toBeGreaterThan(60);
+  expectFocusAlwaysVisible(stops);
+});
+
+test('The skip link reaches the sources, and a source links back to its footnote reference @desktop', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPlayer(page);
+  await tabTo(page, page.getByRole('link', { name: 'Skip to sources' }));
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { name: 'Sources', exact: true })).toBeInViewport();
+  // Focus goes first to the summary of the expanded list, then to the list's links.
+  await page.keyboard.press('Tab');
+  await expect(page.locator('.sources [open] > summary')).toBeFocused();
+  await page.keyboard.press('Tab');
+  await expect(page.locator('.sources a:focus')).toHaveCount(1);
+
+  const footnoteLink = page.locator('[data-footnote-ref]').first();
+  const source = page.locator('.sources li').first();
+  await tabTo(page, source.locator('[data-footnote-backref]').first());
+  await page.keyboard.press('Enter');
+  await expect(footnoteLink).toBeInViewport();
+});
+
+const overflowOf = (element: Locator): Promise<number> =>
+  element.evaluate((box) => box.scrollHeight - box.clientHeight);
+
+test('An ending is whole, and an explanation is whole or the keyboard can scroll it @desktop', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 700 });
+  const player = await openPlayer(page);
+  await player.button('Fail the disk array').press('Enter');
+  await player.button('Skip to the result').press('Enter');
+  expect(await panelProblemsOf(player.root)).toEqual([]);
+  await player.explainEachStep();
+  const explanation = player.narration.locator('.explanation');
+  expect(await overflowOf(explanation)).toBeLessThanOrEqual(1);
+  await explanation.evaluate((box) => box.style.setProperty('max-height', '0.5lh'));
+  await expect(explanation).toHaveAttribute('tabindex', '0');
+});

@@ -1,0 +1,93 @@
+import { ExpectedRun } from '../../support/expected-run.ts';
+import {
+  ARTICLE_PATH,
+  FIRST_SIMULATION_ID,
+  PlayerDriver,
+  openPlayer,
+} from '../../support/player.ts';
+import { expect, test } from '../../support/test.ts';
+import { WITH_PANEL } from '../../support/windows.ts';
+
+test.use(WITH_PANEL);
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const POWER_OFF_NODE1 = 'power-off NODE1';
+
+test('A share link restores the same run at the same playback position', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const player = await openPlayer(page);
+  await player.actionLink(POWER_OFF_NODE1).click();
+  await player.explainEachStep();
+  await player.step();
+  const instant = await player.playbackPosition();
+  const narration = await player.sentence.textContent();
+  await (await player.tool('Share')).press('Enter');
+  const copiedLink = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(copiedLink).toMatch(/#run=/);
+  const { hash, href } = new URL(await copiedLink());
+  await expect(page).toHaveURL(href);
+
+  await page.goto('about:blank');
+  await page.goto(`${ARTICLE_PATH}${hash}`);
+  const restoredPlayer = new PlayerDriver(page, FIRST_SIMULATION_ID);
+  await restoredPlayer.expectState({ ready: true, instant, service: 'down' });
+  await expect(restoredPlayer.sentence).toHaveText(narration ?? '');
+  await expect(restoredPlayer.narration).toBeInViewport();
+});
+
+test('A run is restored after navigating away and back', async ({ page }) => {
+  const player = await openPlayer(page);
+  await player.actionLink(POWER_OFF_NODE1).click();
+  await player.explainEachStep();
+  await player.step();
+  const instant = await player.playbackPosition();
+  await player.leaveSheet();
+  await page.getByRole('contentinfo').getByRole('link').first().click();
+  await page.waitForURL((url) => !url.pathname.endsWith(ARTICLE_PATH));
+  await page.goBack();
+  const restoredPlayer = new PlayerDriver(page, FIRST_SIMULATION_ID);
+  await restoredPlayer.root.scrollIntoViewIfNeeded();
+  await restoredPlayer.expectState({ ready: true, instant, service: 'down' });
+});
+
+test('A link to an older scenario version warns that the simulation has changed', async ({
+  page,
+}) => {
+  const run = 'scc-heartbeat@1;at=97200;do=60200:cut+private';
+  await page.goto(`embed/scc-heartbeat/#run=${run}`);
+  const { narration } = new PlayerDriver(page, 'scc-heartbeat');
+  await expect(narration).toContainText('This simulation has changed since the link was created');
+});
+
+test('A symptom on the troubleshooting page has a simulation that reproduces it', async ({
+  page,
+}) => {
+  await page.goto('symptoms/#cluster-service-stopped');
+  await page.locator('.example-player').scrollIntoViewIfNeeded();
+  const player = new PlayerDriver(page, 'cluster-service-stopped');
+  await player.expectState({ ready: true });
+  await expect(player.moments.first()).toContainText('link');
+  const { end } = ExpectedRun.of('two-sites', 'cut link');
+  await player.slider.press('End');
+  expect(Math.abs((await player.playbackPosition()) - end)).toBeLessThan(2_000);
+  await player.openEvents();
+  await expect(player.log).toContainText('The cluster service stops on');
+});
+
+test('Old links to a section or a simulation redirect to the article that now contains it @deep', async ({
+  page,
+}) => {
+  const oldArticlePath = 'articles/high-availability-fundamentals/';
+  await page.goto(`${oldArticlePath}#what-a-witness-is-for`);
+  await expect(page).toHaveURL(/articles\/votes\/#what-a-witness-is-for$/);
+  const run = 'two-sites@1;at=90000;do=60200:cut+link';
+  for (const link of [`run=${run}`, `two-sites=${run}`, encodeURIComponent(`run=${run}`)]) {
+    await page.goto('about:blank');
+    await page.goto(`${oldArticlePath}#${link}`);
+    await expect(page).toHaveURL(/articles\/votes\/#/);
+    await new PlayerDriver(page, 'two-sites').expectState({ ready: true, instant: 90_000 });
+  }
+});

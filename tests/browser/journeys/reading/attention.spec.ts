@@ -1,0 +1,172 @@
+import type { Locator, Page } from '@playwright/test';
+import { expectAccessible } from '../../support/accessibility.ts';
+import { paragraphWithTerm } from '../../support/paragraphs.ts';
+import { PlayerDriver, openPlayer } from '../../support/player.ts';
+import { scrollToReadingLine } from '../../support/scrolling.ts';
+import { expect, test } from '../../support/test.ts';
+import { pressTool } from '../../support/tools.ts';
+import { openSheetIfPinned } from '../../support/pinned.ts';
+
+const LCR_PATH = 'articles/local-continuous-replication/';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const paragraphRevealing = (page: Page, layer: string): Locator =>
+  page.locator(`p:has([data-reveals~="${layer}"])`);
+
+/** Counts the pieces of text that a reader can see in an element, apart from the numbers of logs. */
+const countLabels = (root: Locator): Promise<number> =>
+  root.evaluate((element) => {
+    const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+    let count = 0;
+    while (texts.nextNode()) {
+      const { textContent, parentElement: label } = texts.currentNode;
+      if (!textContent?.trim() || !label?.checkVisibility({ opacityProperty: true })) continue;
+      const optional = label.closest('.routine, .network-label > span') ?? label;
+      if (!label.closest('.log-sheet') && getComputedStyle(optional).clipPath === 'none')
+        count += 1;
+    }
+    return count;
+  });
+
+test('The LCR diagram is built up and focused as the text introduces its parts @desktop', async ({
+  page,
+}) => {
+  await page.goto(LCR_PATH);
+  const player = page.locator('[data-simulation="lcr"][data-ready="true"]');
+  const diagram = player.locator('.cluster-diagram');
+  const copyQueue = diagram.locator('[data-term="copy queue"]');
+  const diskPositions = () =>
+    diagram.evaluate((root) =>
+      [...root.querySelectorAll('.disk-drive')].map((disk) => {
+        const { x, y, height } = disk.getBoundingClientRect();
+        return [x, y - root.getBoundingClientRect().y, height];
+      }),
+    );
+  const positions = await diskPositions();
+
+  await test.step('the first screen has at most 15 labels, and no focus', async () => {
+    expect(await countLabels(diagram)).toBeLessThanOrEqual(15);
+    await expect(diagram).not.toHaveAttribute('data-focus');
+  });
+
+  await test.step('a paragraph reveals its layer and takes the focus, and no disk moves', async () => {
+    await scrollToReadingLine(paragraphRevealing(page, 'queues'));
+    await expect(player).toHaveAttribute('data-withheld', 'transport');
+    await expect(diagram).toHaveAttribute('data-focus', /^data at risk/);
+    await scrollToReadingLine(page.locator('p:has(.do[data-try="suspend-and-resume"])'));
+    await expect(diagram).toHaveAttribute('data-focus', /^copy queue,data at risk,/);
+    await expect(copyQueue).toHaveCSS('opacity', '1');
+    expect(await diskPositions()).toEqual(positions);
+  });
+
+  await test.step('pointing at a name moves the highlighter to its part', async () => {
+    await page.locator('[data-now] [data-mention="copy queue"]').hover();
+    await expect(diagram.locator('[data-highlighted]')).toHaveAttribute('data-term', 'copy queue');
+    await page.mouse.move(0, 0);
+    await expect(diagram.locator('[data-highlighted]')).toHaveCount(2);
+  });
+
+  await test.step('scrolling back withholds the layer again', async () => {
+    await scrollToReadingLine(paragraphRevealing(page, 'logs'));
+    await expect(copyQueue).toHaveCSS('opacity', '0');
+    expect(await countLabels(diagram.locator('.late-write'))).toBe(1);
+  });
+
+  await test.step('a failure reveals no layer that it does not name', async () => {
+    await player.locator('[data-start]').first().click();
+    await expect(player.locator('[data-ending]')).toBeVisible();
+    await expect(page.locator('[data-highlighting]')).toHaveCount(0);
+    await expect(diagram.locator('[data-highlighted]')).toHaveCount(0);
+    await expect(player).toHaveAttribute('data-withheld', /shipping queues.* transport/);
+    await expect(diagram.locator('.log-number:visible')).toHaveCount(0);
+    expect(await countLabels(diagram)).toBeLessThanOrEqual(16);
+  });
+
+  await test.step('the event log and the steps show everything', async () => {
+    await pressTool(player, /^Events/);
+    await expect(player).not.toHaveAttribute('data-withheld');
+    await page.keyboard.press('Escape');
+    await expect(player).toHaveAttribute('data-withheld');
+    await player.getByRole('button', { name: 'Why?' }).press('Enter');
+    await player.getByRole('button', { name: 'Explain each step' }).click();
+    await expect(player).not.toHaveAttribute('data-withheld');
+  });
+
+  await test.step('Reset gives the figure back to the text', async () => {
+    await player.getByRole('button', { name: 'Reset' }).click();
+    await scrollToReadingLine(paragraphRevealing(page, 'risk'));
+    await expect(player).toHaveAttribute('data-withheld', 'transport');
+    await expect(diagram.locator('.log-number').first()).not.toHaveCSS('display', 'none');
+  });
+});
+
+test('A paragraph sets the focus without changing the time @desktop', async ({ page }) => {
+  const player = await openPlayer(page);
+  const diagram = player.root.locator('.cluster-diagram');
+  await scrollToReadingLine(paragraphWithTerm(page, 'clustered-mailbox-server'));
+  const instant = await player.root.getAttribute('data-instant');
+  const nameTag = diagram.locator('.name-tag');
+  for (const name of [nameTag, page.locator('[data-highlighting] [data-subject]')])
+    await expect(name).toHaveCSS('background-color', 'rgb(255, 234, 148)');
+
+  await test.step('clicking the status or pressing a modifier key does not take over', async () => {
+    await player.root.getByText('Mail is online').click();
+    await page.keyboard.press('Control');
+    await scrollToReadingLine(paragraphWithTerm(page, 'storage-area-network'));
+    await expect(nameTag).not.toHaveAttribute('data-highlighted');
+    await expect(diagram.locator('[data-part="array"]')).toHaveAttribute('data-highlighted');
+    await expect(player.root).toHaveAttribute('data-instant', instant ?? '');
+  });
+
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await expectAccessible(page, `[data-simulation="${player.id}"]`);
+  }
+});
+
+test('A phone withholds layers in the opening diagram, and shows them for a later action @phone', async ({
+  page,
+}) => {
+  await page.goto(LCR_PATH);
+  const player = page.locator('[data-simulation="lcr"]');
+  for (const term of ['hub transport', 'copy queue'])
+    await expect(player.locator(`[data-term="${term}"]`)).toHaveCSS('opacity', '0');
+  await page.locator('[data-do="suspend-copy SG1"][data-figure-id="lcr"]').first().click();
+  await expect(player.locator('[data-term="copy queue"]')).toHaveCSS('opacity', '1');
+});
+
+test('A value that a paragraph mentions stays visible at its run’s ending, and under the reader’s control', async ({
+  page,
+}) => {
+  await page.goto(LCR_PATH);
+  const player = new PlayerDriver(page, 'lcr-night');
+  const action = player.actionLink('write SG1');
+  await scrollToReadingLine(action);
+  await expect(action).toHaveRole('button');
+  await action.press('Enter');
+  await openSheetIfPinned(player.root);
+  await player.expectEnding();
+  const copyQueue = player.diagram.locator('[data-term="copy queue"]');
+  await expect(copyQueue).toHaveCSS('clip-path', 'none');
+  await expect(player.diagram.locator('[data-term="copy status"]')).toHaveCSS('clip-path', 'none');
+  await expect(await player.openReasons()).toBeVisible();
+  await expect(copyQueue).toHaveCSS('clip-path', 'none');
+  await expect(copyQueue).toHaveCSS('opacity', '1');
+});
+
+test('A layer that the author hides appears only when the reader acts on it @desktop', async ({
+  page,
+}) => {
+  await page.goto('articles/high-availability-fundamentals/');
+  const player = new PlayerDriver(page, 'all-faults-scc');
+  await scrollToReadingLine(player.actionLink('fail array'));
+  await player.expectState({ ready: true });
+  await player.actionLink('fail array').press('Enter');
+  await player.expectEnding();
+  await expect(player.part('Q')).toBeHidden();
+  await expect(player.narration).not.toContainText('quorum');
+  await player.act('fail Q');
+  await expect(player.actions).toBeHidden();
+  await expect(player.part('Q')).toBeVisible();
+});
