@@ -103,6 +103,8 @@ test('The dev server reloads once for each save, and shows edits to articles and
     await reloaded;
     await playFailover();
     await expect(player.narration).toContainText(NEW_HEADLINE);
+    const html = await (await page.request.get(page.url())).text();
+    expect(html, 'the server renders with the edited model').toContain('NODE1 is off');
   });
 
   await test.step('a source map leads from the bundle to the edited line', async () => {
