@@ -64,11 +64,7 @@ export function addActions(
 }
 
 /** Starts a new timeline from the beginning, replacing the current timeline if that is unused. */
-export function startBranch(
-  history: RunHistory,
-  run: Run,
-  isLoadedByArticle = false,
-): RunHistory {
+export function startBranch(history: RunHistory, run: Run, isLoadedByArticle = false): RunHistory {
   const branch = {
     ...branchFromStart(run),
     ...(isLoadedByArticle && { isLoadedByArticle }),

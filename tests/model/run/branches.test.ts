@@ -56,10 +56,7 @@ test('a new action replaces later actions that playback has not yet reached', ()
 
 test('actions keep the order in which they were added', () => {
   const history = act(act(emptyHistory, 10, cut), 11, powerOff);
-  expect(currentBranch(history).actions.map(({ action }) => action)).toEqual([
-    cut,
-    powerOff,
-  ]);
+  expect(currentBranch(history).actions.map(({ action }) => action)).toEqual([cut, powerOff]);
 });
 
 test('rewinding remembers the latest time viewed, and selecting a run that does not exist throws', () => {
