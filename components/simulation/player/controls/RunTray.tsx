@@ -6,7 +6,7 @@ import type { NarrationProps } from '../panel/narration-props.ts';
 import { useVisibleEpisode } from '../panel/visible-story.ts';
 import { MomentList } from '../timeline/KeyMoments.tsx';
 import type { DetailLevel } from '../../diagram/diagram-props.ts';
-import { BreakButton } from './BreakButton.tsx';
+import { BreakButton } from './RowButtons.tsx';
 import { playbackCommandsFor } from './playback-commands.ts';
 
 interface RunTrayProps extends NarrationProps {

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import type { Offer } from '../../../article/index.ts';
 import { Icon } from '../../../shared/controls/Icon.tsx';
 import type { MenuState } from './panel-state.ts';
 
@@ -21,6 +22,15 @@ export function BreakButton({ menu, ready, label = 'Break something' }: BreakBut
       onClick={() => menu.toggle('actions')}
     >
       <Icon name="bolt" />
+      {label}
+    </button>
+  );
+}
+
+/** Switches between the reader's run and the text. */
+export function OfferButton({ id, label, accept }: Offer): VNode {
+  return (
+    <button type="button" class="tool" data-offers={id} onClick={accept}>
       {label}
     </button>
   );
