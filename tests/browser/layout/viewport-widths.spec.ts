@@ -13,7 +13,7 @@ const steps: readonly ((player: PlayerDriver) => Promise<void>)[] = [
   async () => undefined,
   async (player) => {
     await player.leaveSheet();
-    await player.actionLink('power-off NODE1').click();
+    await player.inlineAction('power-off NODE1').click();
     await openSheetIfPinned(player.root);
     await player.explainEachStep();
     await player.expectState({ service: 'down' });

@@ -41,6 +41,7 @@ test.describe('On a small phone', () => {
   });
 
   test('a diagram that scrolls says that its disks are out of view @phone', async ({ page }) => {
+    await page.setViewportSize({ ...SMALL_PHONE, height: 500 });
     await page.goto('articles/single-copy-clusters/');
     const player = new PlayerDriver(page, 'two-of-each');
     await page.locator('.do[data-figure-id="two-of-each"]').first().press('Enter');

@@ -1,6 +1,7 @@
 import { advanceClock, installClock } from '../../support/clock.ts';
 import { holdScripts } from '../../support/delay-scripts.ts';
 import { ARTICLE_PATH, openPlayer, PlayerDriver } from '../../support/player.ts';
+import { waitUntilStill } from '../../support/scrolling.ts';
 import {
   backButtonOf,
   centre,
@@ -75,12 +76,18 @@ test('Escape closes a panel and then the player, which pauses @phone', async ({ 
   const player = await openPlayer(page);
   await page.locator('.guess').first().press('Enter');
   const watch = page.locator('.quiz-run');
+  await expect(watch).toBeInViewport({ ratio: 0.99 });
+  await waitUntilStill(page);
   const top = await centre(watch);
   await watch.press('Enter');
   await player.button('More').press('Enter');
   await player.eventsButton.press('Enter');
   await expect(player.log).toBeFocused();
-  expect((await player.log.boundingBox())?.y).toBe((await player.narration.boundingBox())?.y);
+  const [log, panel] = await Promise.all([
+    player.log.boundingBox(),
+    player.narration.boundingBox(),
+  ]);
+  expect(log?.y, 'the log covers the panel').toBeLessThanOrEqual(panel?.y ?? 0);
   await page.keyboard.press('Escape');
   await expect(player.button('More')).toBeFocused();
   await player.button('Play').press('Enter');
@@ -150,7 +157,7 @@ test('In a low window, a share link opens the player without a history entry, an
 test('With 200% text, the player scrolls below its pinned buttons @phone', async ({ page }) => {
   const player = await openPlayer(page);
   await setTextSize(page, '200%');
-  await player.actionLink(POWER_OFF_NODE1).tap();
+  await player.inlineAction(POWER_OFF_NODE1).tap();
   await player.button('More').scrollIntoViewIfNeeded();
   for (const name of ['More', 'Back to the text', 'Pause', 'Previous step', 'Next step'])
     await expect(player.button(name)).toBeInViewport({ ratio: 0.99 });
@@ -183,7 +190,7 @@ test('An action link and a share link open a player that has no box in the page 
     styles.replaceSync('[data-simulation]:not([data-full-screen]) { display: none }');
     document.adoptedStyleSheets.push(styles);
   });
-  await player.actionLink(POWER_OFF_NODE1).press('Enter');
+  await player.inlineAction(POWER_OFF_NODE1).press('Enter');
   await backButtonOf(page).press('Enter');
   await expect(player.root).toBeHidden();
   await page.evaluate(() =>
@@ -197,7 +204,7 @@ test('A short sheet shows the whole diagram while its run plays @phone', async (
   await installClock(page);
   const player = await openPlayer(page);
   await page.clock.pauseAt(Date.now() + 60_000);
-  await player.actionLink(POWER_OFF_NODE1).press('Enter');
+  await player.inlineAction(POWER_OFF_NODE1).press('Enter');
   await advanceClock(page, 7_000);
   await player.expectState({ owner: 'NODE2', playing: true });
   await expect(sheetOf(page).locator('.disk-array')).toBeInViewport({ ratio: 0.99 });

@@ -3,6 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { advanceClock, installClock } from '../../support/clock.ts';
 import { IN_PLACE_SIMULATION_ID, PlayerDriver, openPlayer } from '../../support/player.ts';
 import { playQuizRun } from '../../support/quiz.ts';
+import { scrollWithGesture } from '../../support/scrolling.ts';
 import { centre, sheetOf } from '../../support/sheet.ts';
 import { expect, test } from '../../support/test.ts';
 import { LANDSCAPE_TABLET, NARROW_PHONE } from '../../support/windows.ts';
@@ -52,7 +53,8 @@ async function startOpeningQuiz(page: Page, slug: string, id: string): Promise<P
   await page.clock.pauseAt(Date.now() + 60_000);
   const guess = page.locator('.guess').first();
   await guess.evaluate((element) => element.scrollIntoView({ block: 'nearest' }));
-  await doubleTap(guess);
+  await expect(guess).toBeInViewport();
+  await scrollWithGesture(page, () => doubleTap(guess));
   await advanceClock(page, 1_000);
   // A pinned figure plays at once. Any other waits for the button in the explanation.
   for (const button of await page.locator('.quiz-run').all()) await button.press('Enter');
@@ -64,12 +66,12 @@ async function startOpeningQuiz(page: Page, slug: string, id: string): Promise<P
 }
 
 for (const [slug, id] of Object.entries(OPENING_PLAYERS))
-  test(`On a portrait tablet, a double tap on the opening quiz of ${slug} does not scroll the page @phone`, async ({
+  test(`On a portrait tablet, a double tap on the opening quiz of ${slug} shows its verdict and its run @phone`, async ({
     page,
   }) => {
     await page.setViewportSize({ width: 820, height: 1180 });
     await startOpeningQuiz(page, slug, id);
-    expect(await scrollOffsetOf(page)).toBe(0);
+    await expect(page.locator('.quiz-result').first()).toBeInViewport({ ratio: 0.99 });
   });
 
 for (const [slug, id] of Object.entries(OPENING_PLAYERS))

@@ -204,6 +204,8 @@ test('The first tap after Skip opens the tray, and a phone shows one such button
   await advanceClock(page, 1_000);
   await skip.tap();
   await advanceClock(page, DOUBLE_TAP_MS);
+  // The browser counts taps by the real clock.
+  await page.waitForTimeout(DOUBLE_TAP_MS);
   await opener.tap();
   await tile('power-off NODE2').press('Enter');
   await expect(player.root.locator('.run-tray')).toBeVisible();

@@ -19,7 +19,7 @@ for (const [gesture, tag] of [
       await advanceClock(page, 1_000);
       await control[gesture]();
     };
-    await select(page.locator('.guess').first());
+    await select(player.plug);
     await player.expectState({ playing: true });
     await expect(player.root).toBeInViewport({ ratio: 0.999 });
     // A smooth scroll runs on the real clock, and would keep extending the time without clicks.

@@ -120,8 +120,8 @@ test('A paragraph about the default years takes the chart back from the reader @
   await expect(years.locator('.previous-plot')).toHaveCount(2);
   await expect(years.locator('.frame-verdicts')).toHaveAttribute('aria-hidden', 'false');
 
-  await scrollToReadingLine(paragraph('typical'));
-  await expect(paragraph('typical')).toHaveAttribute('data-now');
+  await scrollToReadingLine(paragraph('all-years'));
+  await expect(paragraph('all-years')).toHaveAttribute('data-now');
   await expect(slider).toHaveValue(initial);
   await page.locator('[data-offers=run]').press('Enter');
   await expect(slider).toHaveValue('0');
