@@ -76,10 +76,12 @@ export const PHONE_JOURNEY_PAGE_HTML = journeyPage(
   664,
   `
     const box = (selector) => find(selector).getBoundingClientRect();
-    const read = (selector) => frame.contentWindow.scrollBy(0, box(selector).top - 480);
+    const read = (selector, top = 480) => frame.contentWindow.scrollBy(0, box(selector).top - top);
+    // Directly below the picture, which then covers the step before it.
+    const readStep = (position) => read('.waterfall > ' + position, 370);
     await until('the player', () =>
       find(simulation + ' .pinned-controls') && frame.contentDocument.readyState === 'complete');
-    read('.waterfall > :nth-child(3)');
+    readStep(':nth-child(3)');
     await until('arbitration', () => find(simulation + '[data-phase="arbitration"]'));
     await until('the picture at the top', () => Math.abs(box(simulation).top) < 1);
     const array = box(simulation + ' .disk-array');
@@ -88,7 +90,7 @@ export const PHONE_JOURNEY_PAGE_HTML = journeyPage(
       diagramFits: array.bottom <= box('.pinned-controls').top && array.right <= 390,
       isStepBelowPicture: box('[data-now]').top > box(simulation).bottom,
     };
-    read('.waterfall > :last-child');
+    readStep(':last-child');
     await until('recovery', () => find(simulation + '[data-service="online"][data-owner="NODE2"]'));
 
     read('.do[data-do="move EXMBX NODE2"]');
