@@ -57,7 +57,7 @@ function installNode(root, machine) {
   const remove = () => rmSync(folder, { recursive: true, force: true });
   for (const { name, install } of availableNodeDownloadSources(machine)) {
     console.error(
-      `The installed version of Node.js is not supported. Installing a supported version from ${name} …`,
+      `Astro needs another version of Node.js. Installing one for this project from ${name} …`,
     );
     remove();
     const executable = install({ root, folder, env: machine.env });
