@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../.editor/site.schema.json
 
 # To use a setting, remove the "# " before it and enter your own value.
-# The author guide on the site describes each key, at /authors/#settings.
+# The author guide on the site describes each key, at /authors/settings/.
 
 # name: My cluster notes
 # url: https://example.org/blog/
