@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { Offer } from '../../../article/index.ts';
+import { announceRunStart, type Offer } from '../../../article/index.ts';
 import { Icon } from '../../../shared/controls/Icon.tsx';
 import type { MenuState } from './panel-state.ts';
 
@@ -29,8 +29,12 @@ export function BreakButton({ menu, ready, label = 'Break something' }: BreakBut
 
 /** Switches between the reader's run and the text. */
 export function OfferButton({ id, label, accept }: Offer): VNode {
+  const select = (click: Event): void => {
+    announceRunStart(click.currentTarget as HTMLElement);
+    accept();
+  };
   return (
-    <button type="button" class="tool" data-offers={id} onClick={accept}>
+    <button type="button" class="tool" data-offers={id} onClick={select}>
       {label}
     </button>
   );

@@ -103,6 +103,27 @@ test('Below a pinned figure, a run ends in the tray’s space, and reading on cl
   }
 });
 
+test('Back to your run brings back a figure that is leaving the window @phone', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const { player, openTray, tile } = await open(page, ARTICLE_PATH);
+  await scrollToReadingLine(page.locator('.waterfall > li').first());
+  await openTray();
+  await tile('power-off NODE2').press('Enter');
+  const instant = await player.playbackPosition();
+  await scrollToReadingLine(page.locator('.do[data-do="move EXMBX NODE2"]'));
+  const offer = player.root.locator('[data-offers=run]');
+  await expect(offer).toBeVisible();
+  await player.root.evaluate((root) => {
+    while (root.getBoundingClientRect().bottom > 100) scrollBy(0, 20);
+  });
+  await offer.press('Enter');
+  await expect(player.root).toBeInViewport({ ratio: 0.99 });
+  await player.expectState({ instant });
+});
+
 test('A pinned figure’s button promises a repair only if its tray has one @phone', async ({
   page,
 }) => {
