@@ -112,6 +112,14 @@ describe('the span', () => {
     expect(ownerOf(run.plan, run.worldAt(setUp?.at ?? 0))).toBe('SQL2');
   });
 
+  test('a set-up does not credit a node whose database is still dismounted', () => {
+    const run = runOf('ccr-dial', 'power-comes-back');
+    const from = run.firstActionAt ?? 0;
+    const [setUp] = momentsOf(run, from, from + 600_000);
+    expect(ownerOf(run.plan, run.worldAt(from + 600_000))).toBe('NODE2');
+    expect(setUp?.headline.match(/NODE\d/g)).toEqual(['NODE1']);
+  });
+
   test.each([
     ['0s', ['MBX2', 'MBX3']],
     ['2m', ['MBX3', 'MBX2']],

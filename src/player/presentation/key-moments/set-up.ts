@@ -24,12 +24,13 @@ export function endOfSetUp(
     )?.event.at;
 }
 
-/** Says where the service went between two times, if it moved. */
+/** Says where the service went between two times, if it moved and has returned there. */
 function describeMove(
   { plan, timeline, execution }: NarratedRun,
   from: Instant,
   to: Instant,
 ): string | undefined {
+  if (intervalValueAtTime(timeline.service, to) === 'down') return undefined;
   const [before, after = ''] = [from - 1, to].map((at) => intervalValueAtTime(timeline.owner, at));
   if (plan.quorum)
     return after !== before && plan.nodes.includes(after) ? `${after} takes over` : undefined;
