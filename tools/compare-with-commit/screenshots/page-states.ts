@@ -73,7 +73,7 @@ export const pageStates: readonly PageStates[] = [
   {
     name: 'playground',
     path: 'playground/',
-    steps: { started: select('[data-start]') },
+    steps: { actions: select('[data-opens=actions]'), started: select('[data-start]') },
     hasVariants: true,
   },
   {
