@@ -70,7 +70,7 @@ async function startRunWith(link: Locator, player: Locator): Promise<void> {
 async function* clickInlineActions(page: Page, article: string): AsyncGenerator<InlineActionClick> {
   await installClock(page);
   await page.goto(`articles/${article}/`);
-  const inlineActions = locate(page, '.scene-text [data-do]:not(.guess)');
+  const inlineActions = locate(page, '.scene-text [data-do]:not(.predict *)');
   const ids = await inlineActions.evaluateAll((all) =>
     all.map((link) => link.dataset['figureId'] ?? ''),
   );

@@ -180,7 +180,7 @@ for (const article of pagePaths.filter((path) => /^.articles.[^/]+.$/.test(path)
           ?.querySelectorAll('p, li, .exercise, .wizard-only, .stage-overhang') ?? [];
       const textEnd = Math.max(
         ...[...textBlocks]
-          .filter((block) => !block.closest('figure, .beside-text'))
+          .filter((block) => !block.closest('figure, .beside-text, .visually-hidden'))
           .map((block) => boxOf(block).bottom),
       );
       const adjacentLinks = boxOf(document.querySelector('.adjacent-articles :is(li, .next-part)'));
