@@ -2,6 +2,7 @@ import { FIRST_SIMULATION_ID, openPlayer, type PlayerDriver } from '../support/p
 import { expectNothingClipped, expectReadable, expectMinTargetSize } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
 import { openPinnedPlayer, openSheetIfPinned } from '../support/pinned.ts';
+import { leaveSheet } from '../support/sheet.ts';
 import { LOW_PHONE } from '../support/windows.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -12,7 +13,7 @@ const MIN_TARGET_SIZE = { desktop: 24, phone: 44 };
 const steps: readonly ((player: PlayerDriver) => Promise<void>)[] = [
   async () => undefined,
   async (player) => {
-    await player.leaveSheet();
+    await leaveSheet(player.page);
     await player.inlineAction('power-off NODE1').click();
     await openSheetIfPinned(player.root);
     await player.explainEachStep();
