@@ -17,7 +17,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       page,
     }) => {
       const player = await openPlayer(page);
-      await player.actionLink('power-off NODE1').click();
+      await player.inlineAction('power-off NODE1').click();
       await player.expectEnding();
       await expectAccessible(page, `#${FIRST_SIMULATION_ID}`);
       await player.explainEachStep();

@@ -73,7 +73,9 @@ for (const article of [...CORE_ARTICLES, ...OTHER_PARTS])
       await page.setViewportSize(viewport);
       await page.goto(`articles/${article}/`);
       const root = sheetOf(page);
-      const controls = await page.locator('.scene-text [data-do]:not(:empty):visible').all();
+      const controls = await page
+        .locator('.scene-text [data-do]:not(:empty, .predict *):visible')
+        .all();
       expect(controls).not.toEqual([]);
       for (const control of controls) {
         const name = await control.innerText();
