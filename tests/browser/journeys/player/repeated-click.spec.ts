@@ -40,9 +40,9 @@ for (const [inputMethod, activate] of Object.entries(inputMethods)) {
       const player = await openPlayerWithClockPaused(page);
       const cdpSession = await page.context().newCDPSession(page);
       await cdpSession.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-      await activate(player.actionLink(POWER_OFF_NODE1));
+      await activate(player.inlineAction(POWER_OFF_NODE1));
       await advanceClock(page, pause);
-      await activate(player.actionLink(POWER_OFF_NODE1));
+      await activate(player.inlineAction(POWER_OFF_NODE1));
       // Throttling keeps a CPU core busy, and the rest of the test only observes the result.
       await cdpSession.send('Emulation.setCPUThrottlingRate', { rate: 1 });
       await advanceClock(page, 3_000);
