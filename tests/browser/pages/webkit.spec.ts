@@ -2,6 +2,7 @@
 import { openSheetIfPinned } from '../support/pinned.ts';
 import { FIRST_SIMULATION_ID } from '../support/player.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';
+import { playQuizRun } from '../support/quiz.ts';
 import { expect, test } from '../support/test.ts';
 import { PINNED_PHONE, WITH_PANEL } from '../support/windows.ts';
 
@@ -39,7 +40,7 @@ for (const [layout, options] of [
       );
 
       await waitForSimulation(page, FIRST_SIMULATION_ID);
-      await page.locator('.guess').first().click();
+      await playQuizRun(page.locator('.guess').first());
       await openSheetIfPinned(page.locator(`[data-simulation="${FIRST_SIMULATION_ID}"]`));
       // A pattern that is defined in a hidden figure does not paint, even in another figure.
       await expect(page.locator('#hatched')).toHaveCount(1);

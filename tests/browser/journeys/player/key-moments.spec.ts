@@ -68,7 +68,7 @@ const PLACES = [
     name: 'In the playground',
     path: 'playground/',
     id: 'playground',
-    start: '[data-start]',
+    start: '[data-press]',
     tags: '',
   },
   {

@@ -5,6 +5,7 @@ import {
   PlayerDriver,
   openPlayer,
 } from '../../support/player.ts';
+import { playQuizRun } from '../../support/quiz.ts';
 import { expect, test } from '../../support/test.ts';
 import { WITH_PANEL } from '../../support/windows.ts';
 
@@ -19,7 +20,7 @@ test('A share link restores the same run at the same playback position', async (
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const player = await openPlayer(page);
-  await player.actionLink(POWER_OFF_NODE1).click();
+  await playQuizRun(player.actionLink(POWER_OFF_NODE1));
   await player.explainEachStep();
   await player.step();
   const instant = await player.playbackPosition();
@@ -40,7 +41,7 @@ test('A share link restores the same run at the same playback position', async (
 
 test('A run is restored after navigating away and back', async ({ page }) => {
   const player = await openPlayer(page);
-  await player.actionLink(POWER_OFF_NODE1).click();
+  await playQuizRun(player.actionLink(POWER_OFF_NODE1));
   await player.explainEachStep();
   await player.step();
   const instant = await player.playbackPosition();
