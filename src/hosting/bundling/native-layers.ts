@@ -20,11 +20,11 @@ const buildPlugin: VitePlugin = {
 };
 
 /** Node cannot load a module again, so this outlasts a restart of the dev server. */
-let isNodesCopyOutdated = false;
+let isNativeCopyOutdated = false;
 
 /** Returns a module with the exports of a layer: Node's copy, or else the one that Vite compiles. */
 function proxyOf(layer: string): string {
-  if (isNodesCopyOutdated)
+  if (isNativeCopyOutdated)
     return `export * from ${JSON.stringify(fileURLToPath(import.meta.resolve(layer)))};`;
   const names = Object.keys(createRequire(import.meta.url)(layer) as object);
   return `import { createRequire } from 'node:module';
@@ -45,7 +45,7 @@ const previewPlugin: VitePlugin = {
   hotUpdate({ file, modules }) {
     const { config, moduleGraph } = this.environment;
     if (!NATIVE_SOURCE.test(file.slice(config.root.length))) return undefined;
-    isNodesCopyOutdated = true;
+    isNativeCopyOutdated = true;
     const proxies = [...moduleGraph.idToModuleMap].filter(([id]) => id.startsWith(PROXY_PREFIX));
     return [...modules, ...proxies.map(([, module]) => module)];
   },
