@@ -63,7 +63,7 @@ export function addActions(
   return addBranch(history, { ...next, forkPoint: { branch: history.current, at: cursor } });
 }
 
-/** Starts a new timeline from the beginning, replacing the current timeline if that is unused. */
+/** Starts a new branch from the beginning, replacing the current branch if that is unused. */
 export function startBranch(history: RunHistory, run: Run, isLoadedByArticle = false): RunHistory {
   const branch = {
     ...branchFromStart(run),
@@ -74,7 +74,7 @@ export function startBranch(history: RunHistory, run: Run, isLoadedByArticle = f
   return isUntouched ? replaceCurrent(history, branch) : addBranch(history, branch);
 }
 
-/** Switches to another alternative timeline. Throws `RangeError` if it does not exist. */
+/** Switches to another branch. Throws `RangeError` if it does not exist. */
 export function selectBranch(history: RunHistory, branch: number): RunHistory {
   if (!history.branches[branch]) throw new RangeError(`branch ${branch} does not exist`);
   return { ...history, current: branch };
