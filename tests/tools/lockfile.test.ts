@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findLockfileProblems } from '../../tools/test-runner/lockfile.ts';
 
@@ -40,4 +41,8 @@ test('a registry URL is reported', () => {
     lock({ 'node_modules/tool': { resolved: 'https://example.org' } }),
   );
   expect(problems).toEqual([expect.stringContaining('node_modules/tool: has a download URL')]);
+});
+
+test('the project’s lockfile has no problems', () => {
+  expect(findLockfileProblems(readFileSync('package-lock.json', 'utf8'))).toEqual([]);
 });

@@ -1,10 +1,7 @@
 // Builds the site and the library for the npm package. prepare.mjs runs this file with the
 // project's Node version.
-import { exitWithParent } from '../tools/exit-with-parent.ts';
 import { runTool } from '../tools/run-tool.ts';
 import { buildLibrary } from './build-library.ts';
-
-exitWithParent();
 
 const siteBuild = await runTool('astro', ['build']);
 if (siteBuild.code === 0) {

@@ -1,0 +1,9 @@
+import { ensureBrowser } from '../../../tools/test-runner/programs/ensure-browser.ts';
+import { installPrograms } from '../../../tools/test-runner/programs/find-program.ts';
+
+/** Playwright's global set-up. The workers start later, and so find what it installs. */
+export default async function installTestPrograms(): Promise<void> {
+  const browser = await ensureBrowser();
+  if (browser.type === 'none') throw new Error(browser.reason);
+  if (!process.argv.includes('--grep=@quick')) await installPrograms('apache', 'nginx', 'python');
+}
