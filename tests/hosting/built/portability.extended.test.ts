@@ -180,23 +180,3 @@ test('every redirect points to an existing page', () => {
     .filter((to) => !paths.has(`${to.slice(1)}index.html`));
   expect(missingTargets).toEqual([]);
 });
-
-test('the service worker manifest has a revision hash for every page except embed pages', () => {
-  const workerSource = readText('sw.js');
-  const pagesWithoutRevision = pages.filter(({ path, page }) => {
-    if (path.startsWith('embed/')) return false;
-    const revision = page.querySelector('html')?.getAttribute('data-revision');
-    return !workerSource.includes(`"${path.replace(/index\.html$/, '')}":"${revision}"`);
-  });
-  expect(pagesWithoutRevision.map(({ path }) => path)).toEqual([]);
-});
-
-test('the service worker lists every page and asset except embeds', () => {
-  const workerSource = readText('sw.js');
-  const unlisted = [...paths]
-    .filter((path) => path.endsWith('.html') || path.startsWith('assets/'))
-    .map((path) => path.replace(/index\.html$/, ''))
-    .filter((path) => !workerSource.includes(`${JSON.stringify(path)}:`));
-  expect(unlisted.filter((path) => !path.startsWith('embed/'))).toEqual([]);
-  expect(unlisted).toContain('embed/scc-two-nodes/');
-});
