@@ -6,10 +6,15 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { projectRoot } from '../../src/cli/tools/run-tool.ts';
-import { layerFolders, pureLayers } from './rules/layers.ts';
 
-const pureFolders = pureLayers.map((layer) => layerFolders[layer]);
-const checkedFolders = [...pureFolders, layerFolders.stores];
+const pureFolders = [
+  'src/model',
+  'src/player/presentation',
+  'src/widgets',
+  'src/site/search',
+  'src/extras/playground',
+];
+const checkedFolders = [...pureFolders, 'src/player/stores'];
 
 const CYCLE = 'import(no-cycle)';
 const GLOBAL = 'eslint(no-restricted-globals)';
@@ -74,9 +79,12 @@ function lint(...args: readonly string[]): readonly Diagnostic[] {
 }
 
 beforeAll(() => {
-  for (const name of ['.oxlintrc.json', 'package.json', 'tsconfig.json', 'src/tsconfig.json']) {
+  for (const name of ['package.json', 'tsconfig.json', 'src/tsconfig.json']) {
     cpSync(join(projectRoot, name), join(folder, name));
   }
+  for (const name of ['oxlint.config.ts', 'tools/layers.ts'])
+    cpSync(join(projectRoot, name), join(folder, name));
+  mkdirSync(join(folder, 'components/widgets'), { recursive: true });
   symlinkSync(join(projectRoot, 'node_modules'), join(folder, 'node_modules'), 'junction');
   for (const [path, text] of Object.entries(FILES)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
