@@ -8,13 +8,6 @@ import {
   TEXT_CONTENT_TYPES,
 } from './headers.ts';
 
-/** Decodes an author's rules. In Windows PowerShell, `>` writes UTF-16 with a byte order mark. */
-export function decodeRulesFile(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if (first === 0xff && second === 0xfe) return new TextDecoder('utf-16le').decode(bytes);
-  return new TextDecoder(first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8').decode(bytes);
-}
-
 /** Returns the trimmed lines of a `_headers` or `_redirects` file, without blanks and comments. */
 const ruleLinesOf = (text: string): string[] =>
   text

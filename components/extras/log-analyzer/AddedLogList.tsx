@@ -10,12 +10,11 @@ const numberFormat = new Intl.NumberFormat('en-GB', { maximumFractionDigits: 1 }
 const formatSize = (bytes: number): string =>
   bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${numberFormat.format(bytes / 1e6)} MB`;
 
-function describeStatus({ log, problem, guessedCodePage }: AddedLog): string {
+function describeStatus({ log, problem }: AddedLog): string {
   if (problem !== undefined) return `was not analysed. ${problem}`;
   if (!log) return 'is being read';
   const hasEvents = log.events.length + log.mentioned.length + log.productMessages.length > 0;
-  const encoding = guessedCodePage ? ` The encoding is assumed to be ${guessedCodePage}.` : '';
-  return `was analysed${hasEvents ? '' : ', but no events were recognised'}.${encoding}`;
+  return `was analysed${hasEvents ? '' : ', but no events were recognised'}.`;
 }
 
 function describeRestored({ log }: AddedLog): string {

@@ -14,7 +14,6 @@ export interface AddedLog {
   file?: File | undefined;
   bytesRead?: number;
   log?: ParsedLog;
-  guessedCodePage?: string | undefined;
   problem?: string;
   /** True if this entry has only the event IDs of logs that were added before the reader left. */
   readonly isRestored?: true;

@@ -11,23 +11,9 @@ export type ReadFileWorkerResponse = LogFileResult | { readonly bytesRead: numbe
 const PROGRESS_STEPS = 100;
 const CHUNK_BYTES = 32_768;
 
-/** Reads a file into one reused buffer, because Chromium is slow to free a buffer for each chunk. */
 async function* readChunks(file: File): AsyncGenerator<Uint8Array> {
-  let reader: ReadableStreamBYOBReader;
-  try {
-    reader = file.stream().getReader({ mode: 'byob' });
-  } catch {
-    // Safari cannot read into a given buffer.
-    for (let start = 0; start < file.size; start += CHUNK_BYTES) {
-      yield new Uint8Array(await file.slice(start, start + CHUNK_BYTES).arrayBuffer());
-    }
-    return;
-  }
-  let next = await reader.read(new Uint8Array(CHUNK_BYTES));
-  while (!next.done) {
-    yield next.value;
-    next = await reader.read(new Uint8Array(next.value.buffer));
-  }
+  for (let start = 0; start < file.size; start += CHUNK_BYTES)
+    yield new Uint8Array(await file.slice(start, start + CHUNK_BYTES).arrayBuffer());
 }
 
 const reply = (message: ReadFileWorkerResponse): void => self.postMessage(message);

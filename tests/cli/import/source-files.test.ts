@@ -70,7 +70,6 @@ test.each<[string, (text: string) => string | Uint8Array]>([
   ['CR line endings', (text) => text.replaceAll('\n', '\r')],
   ['a byte order mark and CRLF line endings', (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`],
   ['UTF-16 encoding', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
-  ['Windows-1252 encoding', (text) => Buffer.from(text, 'latin1')],
 ])('a post, its included files and its site settings can have %s', (_name, save) => {
   const { read } = importFixture({
     '_config.yml': save('owner: Zoë\ntitle: Blog\n'),

@@ -158,8 +158,6 @@ test('an export with one invalid byte is still read as UTF-8, and the line is re
   expect(report).toContain(
     'An invalid character in the file was replaced with "\uFFFD" (1)\n    old/export.xml:3  ',
   );
-  const ansi = Buffer.from('---\ntitle: Gr\u00F6\u00DFe\ndate: 2020-01-01\n---\nText.\n', 'latin1');
-  expect(importFixture({ 'one.md': ansi }).read('one.md')).toContain("title: 'Größe'");
 });
 
 const entry = (name: string): string =>

@@ -1,19 +1,21 @@
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import type { ProductMessagePattern } from '../evidence/other-products.ts';
 import { LogReader, type ParsedLog } from './log-reader.ts';
-import { LogDecoder } from './text-encoding.ts';
+
+declare const TextDecoder: new (encoding: string) => {
+  decode(bytes: Uint8Array, options: { stream: boolean }): string;
+};
 
 export const MAX_FILE_BYTES = 500_000_000;
 
 export interface LogFile {
   readonly name: string;
   readonly size: number;
-  /** The content. A chunk's buffer may be reused for the next chunk. */
+  /** The content. */
   readonly chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 }
 
-export type LogFileResult =
-  | { readonly log: ParsedLog; readonly guessedCodePage: string | undefined }
-  | { readonly problem: string };
+export type LogFileResult = { readonly log: ParsedLog } | { readonly problem: string };
 
 function describeBinaryFile(bytes: Uint8Array, text: string): string | undefined {
   const start = String.fromCodePoint(...bytes.subarray(0, 8));
@@ -30,7 +32,7 @@ function describeBinaryFile(bytes: Uint8Array, text: string): string | undefined
     : undefined;
 }
 
-/** Reads a log file of any common encoding one chunk at a time. */
+/** Reads a log file one chunk at a time. ERRORLOG and cluster.log are UTF-16 with a byte order mark. */
 export async function readLogFile(
   file: LogFile,
   productMessages: readonly ProductMessagePattern[],
@@ -42,16 +44,17 @@ export async function readLogFile(
       problem: `The file is larger than the limit of ${MAX_FILE_BYTES / 1e6} MB. Export a shorter period, for example with “Get-ClusterLog -TimeSpan 60”.`,
     };
   }
-  const decoder = new LogDecoder();
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
   const reader = new LogReader(file.name, productMessages);
   let bytesRead = 0;
   for await (const bytes of file.chunks) {
-    const text = decoder.decode(bytes);
+    decoder ??= new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8');
+    const text = decoder.decode(bytes, { stream: true });
     const problem = bytesRead === 0 ? describeBinaryFile(bytes, text) : undefined;
     if (problem !== undefined) return { problem };
     reader.add(text);
     bytesRead += bytes.length;
     onProgress(bytesRead);
   }
-  return { log: reader.finish(), guessedCodePage: decoder.guessedCodePage };
+  return { log: reader.finish() };
 }
