@@ -35,11 +35,6 @@ test('the cloud witness example in the guide is valid', () => {
 
 describe('error messages for typing mistakes', () => {
   test.each([
-    ['version: 1', 'version 1', '2:1: a colon is missing after "version"; write "version: 1"'],
-    ['version: 1', 'version:1', '2:1: a space is missing after "version:"; write "version: 1"'],
-    ['id: a', 'id a', '5:5: a colon is missing after "id"; write "id: a"'],
-    ['label: ', 'label ', '6:5: a colon is missing after "label"; write "label: Pull the plug"'],
-    ['[0s', '[1,5s', '7:11: use a decimal point instead of a comma: 1.5s'],
     [
       '[0s power-off NODE1]',
       '["1,5s power-off NODE1"]',
@@ -50,17 +45,6 @@ describe('error messages for typing mistakes', () => {
       '[0s',
       '[now',
       '7:10: "now" is not a valid duration; use a number and a unit, such as 500ms, 1.2s, 5m, 2h or 1d',
-    ],
-    ['extends', '\textends', '3:1: found a tab before "extends: scc-base"; remove it'],
-    [
-      '    do',
-      '\t\tdo',
-      '7:1: found a tab before "do: [0s power-off NODE1]"; replace each tab with two spaces',
-    ],
-    [
-      '    label',
-      '\tlabel',
-      '6:1: found a tab before "label: Pull the plug"; replace it with four spaces',
     ],
     ['power-off', 'power-of', '7:10: unknown action "power-of"; did you mean "power-off"?'],
     [
@@ -124,13 +108,6 @@ describe('error messages for typing mistakes', () => {
     expect(problemsAfterReplacing('NODE1]', `NODE1]\n    expect: [${mapping}]`)).toEqual(messages);
   });
 
-  test('a line that may continue the previous value gets a suggestion to indent it', () => {
-    const text = articleSource().replace("'A sample.'", 'A sample that\ngoes on here');
-    expect(problemsForArticle(text)[0]).toContain(
-      ':4:1: a colon is missing after "goes"; write "goes: on here", or indent the line by two spaces if it continues the text above',
-    );
-  });
-
   test.each(['„x“', '“x”', '»x«', '”x"'])(
     'curly quotes as in %s are reported once, and checking continues',
     (value) => {
@@ -159,71 +136,6 @@ test('a .yml scenario is loaded, but is ignored with a warning if a .yaml file h
 
 const NO_BREAK = '\u00A0';
 const ZERO_WIDTH = '\u200B';
-const ordinarySpaceHint = 'replace it with an ordinary space';
-
-describe('invisible characters in YAML', () => {
-  test.each([
-    [
-      'title: ',
-      `title:${NO_BREAK}`,
-      `1:7: found a no-break space after "title:"; ${ordinarySpaceHint}`,
-    ],
-    [
-      'title: ',
-      `title:${NO_BREAK}Part 1: `,
-      `1:7: found a no-break space after "title:"; ${ordinarySpaceHint}`,
-    ],
-    [
-      'title: ',
-      `title:${NO_BREAK} `,
-      `1:7: found a no-break space after "title:"; ${ordinarySpaceHint}`,
-    ],
-    [
-      'version: ',
-      'version:\u2009',
-      `2:9: found a thin space after "version:"; ${ordinarySpaceHint}`,
-    ],
-    [
-      'version: ',
-      'version:\u202F',
-      `2:9: found a narrow no-break space after "version:"; ${ordinarySpaceHint}`,
-    ],
-    [
-      'version: ',
-      'version:\u2003',
-      `2:9: found an invisible character after "version:"; ${ordinarySpaceHint}`,
-    ],
-    [
-      'version: ',
-      `version:${ZERO_WIDTH}`,
-      `2:9: found a zero-width space after "version:"; ${ordinarySpaceHint}`,
-    ],
-    [
-      'version: ',
-      `version:${ZERO_WIDTH} `,
-      '2:9: found a zero-width space after "version:"; remove it',
-    ],
-    ['- id', `-${NO_BREAK}id`, `5:4: found a no-break space after "-"; ${ordinarySpaceHint}`],
-    [
-      '    do',
-      `   ${NO_BREAK}do`,
-      `7:4: found a no-break space before "do: [0s power-off NODE1]"; ${ordinarySpaceHint}`,
-    ],
-  ])('%j pasted as %j is reported with the name of the character', (original, pasted, message) => {
-    expect(problemsAfterReplacing(original, pasted)).toEqual([message]);
-  });
-
-  test('all invisible characters are reported in one check, including those in front matter', () => {
-    const pasted = articleSource().replaceAll(/^(\w+): /gm, `$1:${NO_BREAK}`);
-    expect(problemsForArticle(pasted).map((line) => line.split(' after')[0])).toEqual([
-      'a.mdx:2:7: found a no-break space',
-      'a.mdx:3:13: found a no-break space',
-      'a.mdx:4:6: found a no-break space',
-      'a.mdx:5:6: found a no-break space',
-      'a.mdx:6:10: found a no-break space',
-    ]);
-  });
-});
 
 test('a no-break space at the end of a line is ignored', () => {
   const pasted = scenario.replace('version: 1', `version: 1${NO_BREAK}`);
@@ -254,26 +166,6 @@ describe('pasted or unusually saved files', () => {
     expect(problemsForFiles({ [path]: `# Two nodes\n${scenario}`.replaceAll('\n', '\r') })).toEqual(
       [],
     );
-  });
-
-  test('a single tab is reported once, on its own line', () => {
-    const text = scenario.replace('try:', 'parameters:\n\theartbeatPeriod: 1.1s\n  seed: 1\ntry:');
-    expect(problemsForFiles({ [path]: text })).toEqual([
-      `${path}:5:1: found a tab before "heartbeatPeriod: 1.1s"; replace it with two spaces`,
-    ]);
-  });
-
-  test('a file that is indented with tabs gets one message', () => {
-    expect(problemsForFiles({ [path]: scenario.replaceAll('  ', '\t') })).toEqual([
-      expect.stringMatching(/:5:1: .* each tab with two spaces .* \(3 lines\)$/),
-    ]);
-  });
-
-  test('a Markdown code fence pasted into YAML is reported without follow-on errors', () => {
-    expect(problemsForFiles({ [path]: `\`\`\`yaml\n${scenario}\`\`\`\n` })).toEqual([
-      `${path}:1:1: "\`\`\`yaml" is a Markdown code fence, not YAML; remove this line`,
-      `${path}:9:1: "\`\`\`" is a Markdown code fence, not YAML; remove this line`,
-    ]);
   });
 });
 

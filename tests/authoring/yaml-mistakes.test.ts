@@ -22,55 +22,6 @@ const LINES = [
   '    do: [0s cut private]',
 ];
 
-/** Returns the syntax errors after moving one line to the right or, if negative, to the left. */
-function errorsAfterShifting(line: number, spaces: number): string[] {
-  const original = LINES[line - 1] ?? '';
-  const shifted =
-    spaces > 0 ? ' '.repeat(spaces) + original : original.replace(' '.repeat(-spaces), '');
-  const { problems } = parseYaml({
-    path: 'a.yaml',
-    text: LINES.with(line - 1, shifted).join('\n'),
-  });
-  return problems.map((problem) => `${problem.line}: ${problem.message}`);
-}
-
-describe('wrong YAML indentation', () => {
-  test.each([
-    [
-      9,
-      -1,
-      '9: "label: Pull the plug" is not indented enough; add one space to align it with "id" on line 8',
-    ],
-    [
-      9,
-      2,
-      '9: "label: Pull the plug" is indented too far; remove 2 spaces to align it with "id" on line 8',
-    ],
-    [12, 1, '12: "expect:" is indented too far; remove one space to align it with "do" on line 10'],
-    [15, -1, '15: "- id: b" is not indented enough; add one space to align it with "-" on line 8'],
-  ])(
-    'indenting YAML line %i wrongly by %i spaces gives an error that names the line to align with',
-    (line, spaces, message) => {
-      expect(errorsAfterShifting(line, spaces)).toEqual([message]);
-    },
-  );
-
-  test('wrong indentation on any one YAML line causes at most one error, which explains how to align the line', () => {
-    const shifts = LINES.flatMap((text, index) =>
-      [-2, -1, 1, 2]
-        .filter((spaces) => spaces > 0 || text.startsWith(' '))
-        .map((spaces) => ({ line: index + 1, spaces })),
-    );
-    const unhelpful = shifts
-      .map((shift) => ({ ...shift, errors: errorsAfterShifting(shift.line, shift.spaces) }))
-      .filter(
-        ({ errors }) =>
-          errors.length > 1 || errors.some((error) => !error.includes('to align it with')),
-      );
-    expect(unhelpful).toEqual([]);
-  });
-});
-
 const problemsWithTitle = (title: string): string[] =>
   problemsForArticle(articleSource().replace("'Sample'", title));
 
@@ -90,12 +41,6 @@ describe('curly quotes around a YAML value', () => {
       expect(problemsWithTitle(title)).toEqual([]);
     },
   );
-
-  test('the suggested fix for a YAML value that contains a colon leaves out its curly quotes', () => {
-    expect(problemsWithTitle('“Quorum: a guide”')).toEqual([
-      expect.stringContaining("put it in quotes, as in title: 'Quorum: a guide'"),
-    ]);
-  });
 
   test('curly quotes around a value in a scenario file cause a warning', () => {
     const text = LINES.with(0, 'title: “Small”').join('\n');

@@ -1,6 +1,6 @@
 import { parse as parseToml } from 'smol-toml';
 import { parseDocument, visit, type Range } from 'yaml';
-import { suggestYamlFix, quoteYamlString } from '#authoring';
+import { quoteYamlString } from '#authoring';
 import type { PostFrontMatter } from '../types.ts';
 
 export interface FrontMatterAndBody {
@@ -60,18 +60,11 @@ export function parseLenientYaml(text: string): {
       const value: unknown = document.errors.length === 0 ? document.toJS() : undefined;
       return { frontMatter: isPlainObject(value) ? value : {}, errorLines };
     }
-    const {
-      line = errorLine,
-      correctedLine = '',
-      correctedLines,
-    } = suggestYamlFix(lines, errorLine) ?? {};
-    // If the suggested fix changes nothing, the error is elsewhere: drop the first non-empty line.
-    const lineToFix =
-      lines[line - 1] === correctedLine ? lines.findIndex((each) => each.trim() !== '') + 1 : line;
-    if (lineToFix === 0) return { frontMatter: {}, errorLines };
-    if (correctedLines) lines.splice(0, lines.length, ...correctedLines);
-    lines[lineToFix - 1] = lineToFix === line ? correctedLine : '';
-    if (!errorLines.includes(lineToFix)) errorLines.push(lineToFix);
+    if (!lines[errorLine - 1])
+      return { frontMatter: UNREADABLE, errorLines: [...errorLines, errorLine] };
+    const [, key, value = ''] = /^([\w.-]+:\s+)([^'].*)/.exec(lines[errorLine - 1] ?? '') ?? [];
+    lines[errorLine - 1] = key ? key + quoteYamlString(value) : '';
+    if (!errorLines.includes(errorLine)) errorLines.push(errorLine);
   }
 }
 
