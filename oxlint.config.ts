@@ -168,20 +168,6 @@ export default defineConfig({
       },
     },
     {
-      // This file re-exports the deprecated names on purpose.
-      files: ['src/package.ts'],
-      rules: { 'typescript/no-deprecated': 'off' },
-    },
-    {
-      // A snapshot of released declarations, which is never edited.
-      files: ['src/extras/compat/frozen-types.ts'],
-      rules: {
-        'typescript/no-deprecated': 'off',
-        'eslint/max-lines': 'off',
-        'eslint/no-unused-private-class-members': 'off',
-      },
-    },
-    {
       files: ['components/**/*.tsx'],
       rules: { 'typescript/explicit-module-boundary-types': 'off' },
     },

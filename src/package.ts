@@ -20,42 +20,22 @@ export {
 } from '#model';
 export type {
   Action,
-  ArrayDefinition,
-  CopyDefinition,
-  DiskDefinition,
   EventId,
   EventKind,
   EventOf,
   Execution,
-  Expectation,
-  GroupDefinition,
-  Instant,
-  Milliseconds,
-  NetworkDefinition,
-  NodeDefinition,
-  ParameterName,
   Parameters,
   Plan,
-  Profile,
-  Refusal,
-  RefusedAction,
-  ReplicaDefinition,
-  ResourceDefinition,
   Run,
   Scenario,
   Sentence,
   SimulationEvent,
-  SiteDefinition,
   TimedAction,
-  TimedActionText,
-  Try,
-  WitnessDefinition,
   World,
 } from '#model';
 export { checkScenario } from '#model/schema';
-export { outcomeOf, ownerOf, phaseAt, sentenceFor, serviceOf, transcriptOf } from '#presentation';
-export type { Outcome, PhaseKey, ServiceStatus, TranscriptLine } from '#presentation';
-export type * from './extras/compat/deprecated.ts';
+export { outcomeOf, ownerOf, sentenceFor, serviceOf, transcriptOf } from '#presentation';
+export type { Outcome, ServiceStatus, TranscriptLine } from '#presentation';
 
 /** Prepares a scenario for `execute`. A scenario saved by an earlier release gets defaults for newer keys. */
 export function planOf(scenario: Scenario): Plan {

@@ -14,7 +14,7 @@ export function actionsOfScriptedRun(plan: Plan, scriptedRun: Pick<Try, 'do'>): 
 }
 
 /** Executes a scripted run, which is one of a scenario's `try` entries. */
-export function runTry(plan: Plan, scriptedRun: Try | Pick<Try, 'do'>): Execution {
+export function runTry(plan: Plan, scriptedRun: Pick<Try, 'do'>): Execution {
   return execute({ plan, actions: actionsOfScriptedRun(plan, scriptedRun) });
 }
 

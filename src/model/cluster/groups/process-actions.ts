@@ -156,7 +156,7 @@ export function hangHealthCheck(context: RunContext, part: string): Refusal | nu
       }
     : shareWitnessCheckSchedule(context);
   const endsAt = firstTickAtOrAfter(pollSchedule, at) + parameters.deadlockTimeout;
-  node.hungCheck = { part, resource: resourceContext?.resource.number ?? -1, since, endsAt };
+  node.hungCheck = { part, since, endsAt };
   if (parameters.deadlockTimeout < RETRY_DISABLED)
     context.schedule(endsAt, 'resource-host-ends', node);
   return null;

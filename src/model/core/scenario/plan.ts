@@ -77,9 +77,6 @@ export interface QuorumConfig {
   readonly group: ResolvedResourceGroup | null;
   /** The ID of the witness, which can vote in addition to the nodes. */
   readonly witness: string | null;
-  /** For users of the package: the votes of all nodes and the witness, and a majority of them. */
-  readonly votes: number;
-  readonly needed: number;
 }
 
 /** A scenario with all its lookup data precomputed. */
@@ -146,7 +143,7 @@ export function isQuorumDisk({ quorum }: Plan, disk: string | undefined): boolea
 }
 
 function findQuorum(
-  { quorum: model, nodes, disks, witness: remoteWitness }: Scenario,
+  { quorum: model, disks, witness: remoteWitness }: Scenario,
   groups: readonly ResolvedResourceGroup[],
 ): QuorumConfig | null {
   if (model === null) return null;
@@ -158,8 +155,7 @@ function findQuorum(
   const group = quorumDiskGroup ?? groups.find(({ name }) => name === 'Cluster Group') ?? null;
   if (hasDisk && !quorumDiskGroup) throw new Error('the quorum disk does not belong to any group');
   const witness = witnessTypeOf(model) && hasDisk ? disk : (remoteWitness?.id ?? null);
-  const votes = nodes.length + (witnessTypeOf(model) ? 1 : 0);
-  return { model, disk, group, witness, votes, needed: Math.floor(votes / 2) + 1 };
+  return { model, disk, group, witness };
 }
 
 /** Returns all heartbeat links, sorted by sending interface to fix the order of simultaneous events. */

@@ -11,8 +11,6 @@ export interface ReplicationType {
   readonly lagTime: Milliseconds;
   /** The host of the copy: the same server, the passive cluster node or a standby server. */
   readonly keptBy: 'server' | 'cluster' | 'standby';
-  /** For users of the package: who activates the copy. */
-  readonly activatedBy: 'administrator' | 'cluster';
   /** The first service pack in which the transport dumpster supports this kind of copy. */
   readonly dumpsterSince: number;
 }
@@ -22,7 +20,6 @@ const LOCAL: ReplicationType = {
   lagLogs: 0,
   lagTime: 0,
   keptBy: 'server',
-  activatedBy: 'administrator',
   dumpsterSince: 1,
 };
 
@@ -31,7 +28,6 @@ const CLUSTER: ReplicationType = {
   lagLogs: 0,
   lagTime: 0,
   keptBy: 'cluster',
-  activatedBy: 'cluster',
   dumpsterSince: 0,
 };
 
@@ -40,7 +36,6 @@ const standbyTypeFor = ({ replayLagTime }: Scenario['parameters']): ReplicationT
   lagLogs: 50,
   lagTime: replayLagTime,
   keptBy: 'standby',
-  activatedBy: 'administrator',
   dumpsterSince: Number.POSITIVE_INFINITY,
 });
 

@@ -21,8 +21,7 @@ import {
   canRunGroup,
   type ServiceStatus,
 } from '../outcome/service-state.ts';
-import { diagramElementOfEvent } from './diagram-elements.ts';
-import { narratedEventsOf, type TimelineCaption } from '../narration/narration.ts';
+import { narratedEventsOf, type NarratedEvent } from '../narration/narration.ts';
 import { failoverPhaseOf, type PhaseKey } from './failover-phases.ts';
 import {
   timelineStepOfPhase,
@@ -65,7 +64,7 @@ export interface Timeline {
   /** The times of the actions that can end an outage, such as repairs and manual failovers. */
   readonly repairTimes: readonly Instant[];
   /** The narrated events. Each is displayed until the next one starts. */
-  readonly moments: readonly TimelineCaption[];
+  readonly moments: readonly NarratedEvent[];
   readonly from: Instant;
   readonly to: Instant;
 }
@@ -149,10 +148,7 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
     lane: new IntervalBuilder<NodeActivity>(hosts.includes(id) ? 'active' : 'passive', 0),
   }));
   const steadyAt = execution.unfinished ? Number.POSITIVE_INFINITY : execution.steadyAt;
-  const elementIds: string[] = [];
   forEachStateChange(execution, (at, world) => {
-    for (let next = events[elementIds.length]; next && next.at <= at; next = events[next.id + 1])
-      elementIds.push(diagramElementOfEvent(plan, world, next));
     if (at > to) return;
     const phase = failoverPhaseOf(plan, world, events, at, steadyAt);
     phases.change(phase, at);
@@ -168,10 +164,7 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
     steps,
     actionTimes,
     repairTimes: repairTimesOf(execution),
-    moments: narratedEventsOf(execution, steps).map((caption) => ({
-      ...caption,
-      about: elementIds[caption.id] ?? '',
-    })),
+    moments: narratedEventsOf(execution, steps),
     phases: phases.end(to),
     service: service.end(to),
     owner: owners.end(to),
