@@ -150,9 +150,9 @@ export default defineConfig({
       files: [
         'src/cli/**',
         'tools/benchmarks/**',
-        'tools/test-runner/**',
+        'tools/programs/**',
+        'tools/serve-folder.ts',
         'tools/compare-with-commit/main.ts',
-        'tools/package-api/record.ts',
         'tools/record-animation.ts',
         'tools/update-golden.ts',
       ],

@@ -5,7 +5,7 @@ import { chromium, type Locator } from '@playwright/test';
 import sharp from 'sharp';
 import { startStaticServer } from '../src/cli/serve/static-server.ts';
 import { projectRoot } from '../src/cli/tools/run-tool.ts';
-import { findProgram } from './test-runner/programs/find-program.ts';
+import { findProgram } from './programs/find-program.ts';
 
 const OUTPUT = 'docs/failover.gif';
 const MAX_BYTES = 1_000_000;

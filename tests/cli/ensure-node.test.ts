@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join, relative } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ensureNode } from '../../src/cli/setup/node.mjs';
-import { findLockfileProblems } from '../../tools/test-runner/lockfile.ts';
+import { findLockfileProblems } from '../support/lockfile.ts';
 
 const CONDA_NODE = 'node_modules/.node/bin/node';
 const NPM_NODE = 'node_modules/.node/node_modules/.bin/node';

@@ -1,7 +1,7 @@
 // Checks that every golden run gives identical results in Node, Chromium, Firefox and QuickJS.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findProgram } from '../../tools/test-runner/programs/find-program.ts';
+import { findProgram } from '../../tools/programs/find-program.ts';
 import { goldenRuns } from '../model/golden/runs.ts';
 import { chromiumLaunchConfig, firefoxLaunchConfig, tracesInBrowser } from './support/browser.ts';
 import { bundleModel } from './support/bundle.ts';

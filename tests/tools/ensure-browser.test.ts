@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { ensureBrowser } from '../../tools/test-runner/programs/ensure-browser.ts';
-import { PROGRAMS } from '../../tools/test-runner/programs/required-programs.ts';
+import { ensureBrowser } from '../../tools/programs/ensure-browser.ts';
+import { PROGRAMS } from '../../tools/programs/required-programs.ts';
 import { addStubCommand } from './support/stub-command.ts';
 
 let folder = '';

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { findProgram, needsInstalling } from '../../tools/test-runner/programs/find-program.ts';
-import { PROGRAMS } from '../../tools/test-runner/programs/required-programs.ts';
+import { findProgram, needsInstalling } from '../../tools/programs/find-program.ts';
+import { PROGRAMS } from '../../tools/programs/required-programs.ts';
 import { createTempContent } from '../authoring/support/content.ts';
 import { addStubCommand } from './support/stub-command.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findLockfileProblems } from '../../tools/test-runner/lockfile.ts';
+import { findLockfileProblems } from '../support/lockfile.ts';
 
 const lock = (packages: object): string => JSON.stringify({ packages });
 const tool = { optionalDependencies: { 'tool-darwin': '1.0.0' } };

@@ -4,7 +4,7 @@ import { chromium, type Locator, type Page } from '@playwright/test';
 import { startStaticServer } from '../../src/cli/serve/static-server.ts';
 import { projectRoot } from '../../src/cli/tools/run-tool.ts';
 import { buildSite } from '../compare-with-commit/build-site.ts';
-import { findProgram, installPrograms } from '../test-runner/programs/find-program.ts';
+import { findProgram, installPrograms } from '../programs/find-program.ts';
 import { medianOf } from './measure.ts';
 import { printHeading, printMeasurement } from './print.ts';
 

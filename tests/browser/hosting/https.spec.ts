@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { findFreePort } from '../../../tools/test-runner/free-port.ts';
+import { findFreePort } from '../../support/free-port.ts';
 import { shippedHttpsSite, writeNginxConfig } from './support/nginx.ts';
 import { pathOf, stopProcess } from './support/serve.ts';
 

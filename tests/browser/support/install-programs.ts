@@ -1,5 +1,5 @@
-import { ensureBrowser } from '../../../tools/test-runner/programs/ensure-browser.ts';
-import { installPrograms } from '../../../tools/test-runner/programs/find-program.ts';
+import { ensureBrowser } from '../../../tools/programs/ensure-browser.ts';
+import { installPrograms } from '../../../tools/programs/find-program.ts';
 
 /** Playwright's global set-up. The workers start later, and so find what it installs. */
 export default async function installTestPrograms(): Promise<void> {

@@ -1,5 +1,5 @@
 import { expect, test as base } from '@playwright/test';
-import { CONTENT_TAG, OWN_CONTENT_ADVICE } from '../../../tools/test-runner/supplied-content.ts';
+import { CONTENT_TAG, OWN_CONTENT_ADVICE } from '../../support/supplied-content.ts';
 import { limitFrameRate } from './frame-rate.ts';
 
 // Playwright records a stack trace for every call, and passes each frame through a source map. Node

@@ -2,7 +2,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { delimiter } from 'node:path';
 import { promisify } from 'node:util';
-import { findFreePort } from '../../../tools/test-runner/free-port.ts';
+import { findFreePort } from '../../support/free-port.ts';
 
 /** The environment without the project's tools or the variables that npm sets. */
 const cleanEnvironment = Object.fromEntries(

@@ -7,8 +7,8 @@ import { startStaticServer } from '../../../src/cli/serve/static-server.ts';
 import { projectRoot } from '../../../src/cli/tools/run-tool.ts';
 import { buildSite } from '../../compare-with-commit/build-site.ts';
 import { extractCommit } from '../../compare-with-commit/extract-commit.ts';
-import { DISABLE_FEATURES_FLAG } from '../../test-runner/programs/chromium-features.ts';
-import { findProgram, installPrograms } from '../../test-runner/programs/find-program.ts';
+import { DISABLE_FEATURES_FLAG } from '../../programs/chromium-features.ts';
+import { findProgram, installPrograms } from '../../programs/find-program.ts';
 import { medianOf } from '../measure.ts';
 import { formatValue, printHeading, printMeasurement } from '../print.ts';
 import {

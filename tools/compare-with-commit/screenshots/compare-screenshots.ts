@@ -2,7 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { projectRoot } from '../../../src/cli/tools/run-tool.ts';
-import { findProgram, installPrograms } from '../../test-runner/programs/find-program.ts';
+import { findProgram, installPrograms } from '../../programs/find-program.ts';
 import type { Comparison } from '../first-difference.ts';
 import { imageDifference } from './image-difference.ts';
 import type { PageStates } from './page-states.ts';

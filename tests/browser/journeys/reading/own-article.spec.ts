@@ -1,6 +1,6 @@
 // Works with any owner's articles, so --own-content runs it too.
 import { maskCode } from '#authoring';
-import { INLINE_ACTION_TAG } from '../../../../tools/test-runner/supplied-content.ts';
+import { INLINE_ACTION_TAG } from '../../../support/supplied-content.ts';
 import { PUBLISHED_ARTICLES } from '../../support/articles.ts';
 import { PlayerDriver } from '../../support/player.ts';
 import { expect, test } from '../../support/test.ts';

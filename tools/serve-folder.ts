@@ -1,8 +1,8 @@
 // Serves a folder (dist by default) for the browser tests.
-// Usage: node tools/test-runner/serve.ts PORT [FOLDER]
+// Usage: node tools/serve-folder.ts PORT [FOLDER]
 import { join, resolve } from 'node:path';
-import { startStaticServer } from '../../src/cli/serve/static-server.ts';
-import { projectRoot } from '../../src/cli/tools/run-tool.ts';
+import { startStaticServer } from '../src/cli/serve/static-server.ts';
+import { projectRoot } from '../src/cli/tools/run-tool.ts';
 
 const port = Number(process.argv[2]);
 if (!Number.isInteger(port) || port < 1 || port > 65535) {

@@ -1,6 +1,6 @@
 // Packages are installed automatically only when running as root on Debian, as in a CI container.
 import { existsSync, readFileSync } from 'node:fs';
-import { runProgram } from '../../../src/cli/tools/run-tool.ts';
+import { runProgram } from '../../src/cli/tools/run-tool.ts';
 
 export function isRootUserOnDebian(): boolean {
   const release = '/etc/os-release';

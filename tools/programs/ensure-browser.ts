@@ -1,4 +1,4 @@
-import { runTool } from '../../../src/cli/tools/run-tool.ts';
+import { runTool } from '../../src/cli/tools/run-tool.ts';
 import {
   findProgram,
   installPrograms,
