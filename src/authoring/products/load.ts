@@ -179,7 +179,7 @@ const NO_COMPARISON: ProductComparison = {
  * keeps a syntax error in a real product file an error.
  */
 function unrelatedFileWarning(name: string, source: SourceFile): Problem | undefined {
-  if (source.unreadable) return asWarning(source.unreadable);
+  if (source.unreadable) return undefined;
   const isTopics = name === TOPICS_NAME;
   const keys = isTopics ? ['id', 'title', 'question', 'description'] : ['answers'];
   const missing = keys.find((key) => !new RegExp(String.raw`\b${key}["']?\s*:`).test(source.text));
