@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseYaml } from '../../src/authoring/yaml/read.ts';
+import { toPlainData } from '../../src/authoring/yaml/tree.ts';
 import { articleSource, problemsForArticle, problemsForFiles } from './support/content.ts';
 
 const LINES = [
@@ -21,6 +22,29 @@ const LINES = [
   '    label: Cut the network',
   '    do: [0s cut private]',
 ];
+
+const problemsWithLine = (line: number, text: string) =>
+  parseYaml({ path: 'a.yaml', text: LINES.with(line - 1, text).join('\n') }).problems;
+
+test.each([
+  [5, '\theartbeatPeriod: 1.1s', 5, /with a tab/],
+  [6, ' regroupDuration: 5s', 6, /wrong indentation/],
+  [9, '      label: Pull the plug', 8, /the next has the wrong indentation/],
+  [9, '   label: Pull the plug', 9, /indentation is wrong/],
+  [14, '    - { messagesLost: 0 }', 14, /wrong indentation/],
+  [9, '    label: Step 1: pull the plug', 9, /contains a colon/],
+  [2, 'version:1', 2, /a colon and an ordinary space/],
+  [1, String.raw`title: "D:\Data"`, 1, /single quotes/],
+])('line %i as %j gives one error, which names the cause', (line, text, reportedLine, cause) => {
+  expect(problemsWithLine(line, text)).toMatchObject([
+    { line: reportedLine, message: expect.stringMatching(cause) },
+  ]);
+});
+
+test('pasted no-break spaces are read as indentation and separators', () => {
+  const { tree } = parseYaml({ path: 'a.yaml', text: 'a:_1\nb:\n__-_c'.replaceAll('_', '\u00A0') });
+  expect(tree && toPlainData(tree)).toEqual({ a: 1, b: ['c'] });
+});
 
 const problemsWithTitle = (title: string): string[] =>
   problemsForArticle(articleSource().replace("'Sample'", title));
