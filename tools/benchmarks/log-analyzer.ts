@@ -46,7 +46,7 @@ async function measureFile(megabytes: number): Promise<void> {
     const start = (index * CHUNK_BYTES) % block.length;
     return block.subarray(start, start + CHUNK_BYTES);
   });
-  const file = { name: 'cluster.log', size, chunks };
+  const file = { name: 'cluster.log', size, chunks: [Buffer.from('\uFEFF', 'utf16le'), ...chunks] };
   const startMs = cpuMs();
   let peak = 0;
   const result = await readLogFile(

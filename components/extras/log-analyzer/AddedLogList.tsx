@@ -10,11 +10,11 @@ const numberFormat = new Intl.NumberFormat('en-GB', { maximumFractionDigits: 1 }
 const formatSize = (bytes: number): string =>
   bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${numberFormat.format(bytes / 1e6)} MB`;
 
-function describeStatus({ log, problem }: AddedLog): string {
+function describeStatus({ log, warning = '', problem }: AddedLog): string {
   if (problem !== undefined) return `was not analysed. ${problem}`;
   if (!log) return 'is being read';
   const hasEvents = log.events.length + log.mentioned.length + log.productMessages.length > 0;
-  return `was analysed${hasEvents ? '' : ', but no events were recognised'}.`;
+  return `was analysed${hasEvents ? '' : ', but no events were recognised'}. ${warning}`;
 }
 
 function describeRestored({ log }: AddedLog): string {
@@ -28,7 +28,10 @@ export function AddedLogList({ logs, onRemove }: Props): VNode {
   return (
     <>
       {logs.map((added) => (
-        <li key={added.name} class={added.problem === undefined ? undefined : 'note'}>
+        <li
+          key={added.name}
+          class={(added.problem ?? added.warning) === undefined ? undefined : 'note'}
+        >
           <span>
             <b>{added.name}</b>{' '}
             {added.isRestored

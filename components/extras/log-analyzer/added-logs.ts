@@ -14,6 +14,7 @@ export interface AddedLog {
   file?: File | undefined;
   bytesRead?: number;
   log?: ParsedLog;
+  warning?: string | undefined;
   problem?: string;
   /** True if this entry has only the event IDs of logs that were added before the reader left. */
   readonly isRestored?: true;

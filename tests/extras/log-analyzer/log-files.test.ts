@@ -18,6 +18,7 @@ async function read(content: Buffer | string) {
 
 const FRENCH = "Date : 14 déc. 2026 04:05:11\r\nID de l'événement : 1135\r\n";
 const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
+const ansi = (text: string): Buffer => Buffer.from(text, 'latin1');
 
 test.each([
   ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${FRENCH}`)],
@@ -26,6 +27,44 @@ test.each([
   ['UTF-16 BE with a byte order mark', utf16(`\uFEFF${FRENCH}`).swap16()],
 ])('a file in %s is read', async (_encoding, bytes) => {
   expect(await read(bytes)).toBe('1135 04:05:11');
+  expect(await readLogFile(toFile(bytes), [])).toHaveProperty('warning', undefined);
+});
+
+test.each([
+  ['French', FRENCH],
+  ['French after a long ASCII part', '-\n'.repeat(20_000) + FRENCH],
+  ['French in code page 850', FRENCH.replaceAll('é', '\x82')],
+  ['French punctuation', FRENCH.replaceAll(' :', '\xA0:').replace("'", '\x92')],
+  [
+    'French CSV',
+    "Niveau,Date et heure,Source,ID de l'événement,Catégorie de la tâche\nCritique,14/12/2026 04:05:11,Microsoft-Windows-FailoverClustering,1135,Aucun",
+  ],
+  ['German', 'Datum: 14. März 2026 04:05:11\nSchlüsselwörter: Klassisch\nEreignis-ID: 1135'],
+])('an ANSI file gives its events and a warning: %s', async (_language, text) => {
+  expect(await read(ansi(text))).toBe('1135 04:05:11');
+  expect(await readLogFile(toFile(ansi(text)), [])).toHaveProperty('warning', expect.any(String));
+});
+
+test.each(['4:05:11\xA0p.\xA0m.', '4:05:11 p.\xA0m.', '4:05:11 \xEC\xEC'])(
+  'a time with an unreadable PM is left out: %j',
+  async (time) => {
+    expect(await read(ansi(`Date: 14/12/2026 ${time}\nEvent ID: 1135`))).toBe('1135');
+  },
+);
+
+test.each(['AUTORITE NT\\Système', 'NT-AUTORITÄT\\SYSTEM', 'CORP\\Mörike'])(
+  'an account with an unreadable letter is not shortened or guessed: %s',
+  async (account) => {
+    const file = toFile(ansi(`Event ID: 1074\nDescription: shutdown.exe (N1), ${account}`));
+    expect(await readLogFile(file, [])).toMatchObject({
+      log: { events: [{ requester: 'shutdown.exe' }] },
+    });
+  },
+);
+
+test('a file in Shift JIS gets a warning', async () => {
+  const file = toFile(ansi('\x83\x43\x83\x78\x83\x93\x83\x67 ID: 1135'));
+  expect(await readLogFile(file, [])).toHaveProperty('warning', expect.stringContaining('UTF-8'));
 });
 
 test('a long single-line export is read in chunks, and keeps its first and last events', async () => {
@@ -46,8 +85,10 @@ test.each([
   ['', 'The file is empty.'],
   ['ElfFile\0', 'choose the XML or CSV format'],
   ['PK\u0003\u0004', 'Extract the logs'],
+  [utf16(FRENCH), 'UTF-16 without a byte order mark'],
+  [utf16(FRENCH).swap16(), 'UTF-16 without a byte order mark'],
   ['\u0001\u0002\u0003\u0004', 'not a text file'],
-])('a file that is not a text log is refused with advice: %j', async (content, advice) => {
+])('a file that is not a text log is refused with advice (%#)', async (content, advice) => {
   expect(await read(content)).toContain(advice);
 });
 

@@ -43,7 +43,7 @@ const MIN_MESSAGE_LENGTH = 80;
 function findRequester(text: string): string | undefined {
   const program = /[\w.-]{1,60}\.exe\b/i.exec(text)?.[0];
   const accountPattern =
-    /(?<![\w\\:.-])(?:NT[ -]AUT\p{L}+|AUTORITE NT|[\p{L}\d.-]{1,40})\\[\p{L}\d._$-]{0,40}[\p{L}\d$](?![\w\\]|\.exe)/iu;
+    /(?<![\w\\:.\uFFFD-])(?:NT[ -]AUT\p{L}+|AUTORITE NT|[\p{L}\d.-]{1,40})\\[\p{L}\d._$-]{0,40}[\p{L}\d$](?![\w\\\uFFFD]|\.exe)/iu;
   // An account name can contain spaces, so only the words after it show where it ends.
   const user =
     /of user (\S.{0,80}?) for the following/i.exec(text.replaceAll(/\s+/g, ' '))?.[1] ??

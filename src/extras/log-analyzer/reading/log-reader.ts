@@ -16,6 +16,7 @@ import {
 import { extractFailedResourceType } from '../evidence/resource-types.ts';
 import { isEventId, identifiesWhatFailed, type LogEvidenceKey } from '../evidence-keys.ts';
 import { quoteEntry } from '../stated-causes/match-causes.ts';
+import { restoreAccentedWords } from './accented-words.ts';
 import { detach } from './detach.ts';
 import { EntrySplitter, type RawEntry } from './entry-splitter.ts';
 import { LogSectionTracker, type LogSection } from './log-sections.ts';
@@ -194,7 +195,7 @@ export class LogReader {
   }
 
   #addLine(rawLine: string): void {
-    const clean = cleanLine(rawLine);
+    const clean = cleanLine(restoreAccentedWords(rawLine));
     const [prefix = '', file = ''] = GREP_PREFIX.exec(clean) ?? [];
     const line = clean.slice(prefix.length);
     if (file !== this.#grepFile || LogSectionTracker.isHeaderLine(line)) this.#flush();

@@ -11,11 +11,15 @@ export const MAX_FILE_BYTES = 500_000_000;
 export interface LogFile {
   readonly name: string;
   readonly size: number;
-  /** The content. */
   readonly chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 }
 
-export type LogFileResult = { readonly log: ParsedLog } | { readonly problem: string };
+export type LogFileResult =
+  | { readonly log: ParsedLog; readonly warning: string | undefined }
+  | { readonly problem: string };
+
+const SAVE_AS_UTF8 = 'Open the file in Notepad, select “Save As”, choose UTF-8, and add it again.';
+const UNREADABLE_TEXT = `Some characters are unreadable, probably because the file is in an ANSI encoding, so events, times or names may be missing. ${SAVE_AS_UTF8}`;
 
 function describeBinaryFile(bytes: Uint8Array, text: string): string | undefined {
   const start = String.fromCodePoint(...bytes.subarray(0, 8));
@@ -26,6 +30,9 @@ function describeBinaryFile(bytes: Uint8Array, text: string): string | undefined
     return 'The log analyser cannot read archives or Office documents. Extract the logs from the archive, or save the document as text, and then try again.';
   }
   const sample = text.slice(0, 2_000);
+  if (/(?:[ -~]\0){8}/.test(sample)) {
+    return `The file appears to be UTF-16 without a byte order mark. ${SAVE_AS_UTF8}`;
+  }
   const controls = sample.match(/(?![\t\n\r])\p{Cc}/gu)?.length ?? 0;
   return controls > sample.length / 20
     ? 'This is not a text file. Export the log as text, CSV, XML or JSON, and add that file.'
@@ -47,14 +54,16 @@ export async function readLogFile(
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   const reader = new LogReader(file.name, productMessages);
   let bytesRead = 0;
+  let warning: string | undefined;
   for await (const bytes of file.chunks) {
     decoder ??= new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8');
     const text = decoder.decode(bytes, { stream: true });
     const problem = bytesRead === 0 ? describeBinaryFile(bytes, text) : undefined;
     if (problem !== undefined) return { problem };
+    if (text.includes('\uFFFD')) warning = UNREADABLE_TEXT;
     reader.add(text);
     bytesRead += bytes.length;
     onProgress(bytesRead);
   }
-  return { log: reader.finish() };
+  return { log: reader.finish(), warning };
 }

@@ -56,7 +56,7 @@ const JSON_DATE = /^\\?\/Date\((\d{12,13})(?:[+-]\d{4})?\)/;
 const SERIAL_DATE = /^(3[5-9]\d{3}|[45]\d{4})(?: 0)?[.,](\d+)$/;
 const SERIAL_DATE_OF_1970 = 25_569;
 const ERRORLOG_PROCESS = /^[\s|]+(?:spid\d|Serve(?:u?r)\b|Servidor\b|Logon\b|Backup\b|サーバー)/;
-const CUT_OFF = /^:?\d? ?[AP]?(?:\.\.\.|…)/;
+const CUT_OFF = /^:?\d? ?(?:[AP]|[ap]\.)?(?:\.\.\.|…|\uFFFD)/;
 const MAX_DATE_LENGTH = 48;
 const MAX_CLOCKS_TRIED = 6;
 const monthDayYear = new Intl.DateTimeFormat('en-US', { timeZone: 'UTC' });
@@ -127,7 +127,7 @@ function parseAtClock(line: string, clock: RegExpExecArray): TimestampMatch | un
   }
   const clockEnd = clock.index + clock[0].length;
   const after = line.slice(clockEnd, clockEnd + 16);
-  // Format-Table can cut off the AM or PM.
+  // Format-Table can cut off the AM or PM, and in an ANSI file it can be unreadable.
   if (date.style && !meridiem && hour <= 12 && CUT_OFF.test(after)) return undefined;
   const trailingYear = date.year === undefined ? YEAR_AFTER_CLOCK.exec(after) : null;
   const hasYearAndKnownDateOrder = date.style === undefined && date.year !== undefined;

@@ -173,7 +173,7 @@ test('Chosen and dropped files are merged into one timeline, each in its own tim
   const errorLog = `\uFEFF2026-09-14 03:00:00.10 Server      UTC adjustment: 2:00\r
 2026-09-14 04:05:21.39 spid18s     Error: 19407, Severity: 16, State: 1.\r\n`;
   const clusterLog =
-    '000005e4.00001d98::2026/09/14-02:05:11.623 WARN  [NETWORK] Lost connection to node N2\r\n';
+    '\uFEFF000005e4.00001d98::2026/09/14-02:05:11.623 WARN  [NETWORK] Lost connection to node N2\r\n';
   const chooserPromise = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Add log files' }).click();
   const chooser = await chooserPromise;
@@ -213,6 +213,14 @@ test('Chosen and dropped files are merged into one timeline, each in its own tim
       .fill('2026-09-14 03:00:00.10 Server      UTC adjustment: 2:00');
     await expect(page.locator('.log-results')).toContainText(/contains no .*Timeline/);
   });
+});
+
+test('An ANSI file is analysed, with advice to save it as UTF-8', async ({ page }) => {
+  await page.goto('symptoms/');
+  const buffer = Buffer.from("Date : 14 déc. 2026 04:05:11\r\nID de l'événement : 1135", 'latin1');
+  await page.locator('input[type=file]').setInputFiles({ name: 'a.txt', mimeType: '', buffer });
+  await expect(page.locator('.matched-events .row')).toContainText(['04:05:11']);
+  await expect(page.getByRole('list', { name: 'Added logs' })).toContainText('UTF-8');
 });
 
 test('Errors that the analyser cannot explain are quoted', async ({ page }) => {
