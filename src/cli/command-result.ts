@@ -1,5 +1,5 @@
 import { RunLimitError } from '#model';
-import { ContentError, UnknownNameError } from '#authoring';
+import { ContentError, UnknownNameError } from '#authoring/problems';
 import { UsageError } from './simulate/arguments.ts';
 
 /** The output and exit code of a command. */

@@ -1,5 +1,7 @@
 // Entry point of npm run simulate, which prints a simulation run as text or JSON.
+import { printCommandResult } from './command-result.ts';
 import { scenarioSearchFolders } from './simulate/find-scenario.ts';
-import { simulateAndPrint } from './simulate/simulate-and-print.ts';
+import { runSimulateCommand } from './simulate/simulate-command.ts';
 
-simulateAndPrint(process.argv.slice(2), 'npm run --silent simulate --', scenarioSearchFolders());
+const context = { command: 'npm run --silent simulate --', folders: scenarioSearchFolders() };
+printCommandResult(runSimulateCommand(process.argv.slice(2), context));

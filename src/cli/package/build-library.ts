@@ -22,6 +22,7 @@ async function writeModules(libraryFolder: string): Promise<void> {
     platform: 'node',
     // Bundle dependencies as ES modules, because CommonJS needs `require`, which only Node has.
     resolve: { mainFields: ['module', 'main'] },
+    transform: { target: 'es2023' },
     logLevel: 'silent',
   });
   await bundle.write({ dir: libraryFolder, cleanDir: true, chunkFileNames: '[name].js' });

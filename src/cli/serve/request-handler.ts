@@ -2,7 +2,7 @@ import { realpath } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { join, relative, sep } from 'node:path';
 import send from 'send';
-import { cacheControlHeaderFor, SECURITY_HEADERS } from '#hosting';
+import { cacheControlHeaderFor, SECURITY_HEADERS } from '#hosting/headers';
 
 /** True if the file is inside the folder after symbolic links are resolved. */
 async function isInside(folder: string, path: string): Promise<boolean> {

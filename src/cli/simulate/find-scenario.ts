@@ -2,7 +2,8 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Scenario } from '#model';
 import type { ScenarioOverrides } from '#model/schema';
-import { loadScenario, loadScenarioFile, scenarioNames } from '#authoring';
+import { loadScenario, loadScenarioFile } from '#authoring/scenarios/load.ts';
+import { scenarioNames } from '#authoring/scenarios/names.ts';
 
 /**
  * Returns the folders to search for a file. npm runs scripts in the project folder, so the folder

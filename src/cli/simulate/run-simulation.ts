@@ -1,4 +1,5 @@
 import {
+  actionsOfScriptedRun,
   endOf,
   execute,
   LIMITS,
@@ -12,12 +13,11 @@ import {
 } from '#model';
 import { didYouMean, findParameterConflicts, parseTimedActionWithHints } from '#model/schema';
 import {
-  actionsOfScriptedRun,
   brokenInvariants,
   checkExpectations,
+  NarratedRun,
   type ExpectationResult,
-} from '#authoring';
-import { NarratedRun } from '#presentation';
+} from '#presentation';
 import { readOption, UsageError } from './arguments.ts';
 import { findScenario } from './find-scenario.ts';
 import type { SimulateOptions, TimeOption } from './options.ts';

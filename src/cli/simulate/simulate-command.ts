@@ -1,4 +1,4 @@
-import { loadScenarios } from '#authoring';
+import { loadScenarios } from '#authoring/scenarios/load.ts';
 import { formatAction } from '#model';
 import {
   buildSimulateShellCommand,
@@ -64,8 +64,8 @@ interface CommandContext {
   readonly command: string;
   /** The folders to search for a scenario file, in order. */
   readonly folders: readonly string[];
-  /** The terminal width in characters. */
-  readonly columns: number;
+  /** The width of the output in characters. Defaults to that of the terminal. */
+  readonly columns?: number;
 }
 
 function formatScenarioList(): string {
@@ -102,7 +102,7 @@ export function describeRunFailures({
 
 function handleRequest(
   args: readonly string[],
-  { command, folders, columns }: CommandContext,
+  { command, folders, columns = process.stdout.columns ?? 120 }: CommandContext,
 ): CommandResult {
   const request = parseSimulateRequest(args);
   if (request.type === 'help') return { code: 0, output: simulateUsage(command), errorOutput: '' };

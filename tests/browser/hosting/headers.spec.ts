@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { get, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { cacheControlHeaderFor, SECURITY_HEADERS } from '#hosting';
+import { cacheControlHeaderFor, SECURITY_HEADERS } from '#hosting/headers';
 import { expect, test, type HostingSetup } from './support/site.ts';
 
 const setups: readonly HostingSetup[] = [
