@@ -1,7 +1,7 @@
 // Tests which files an import reads or copies, and how it reads their settings.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { parseLenientYaml } from '../../../src/cli/import/read/front-matter.ts';
 import { importFixture } from '../support/import.ts';
 
@@ -79,3 +79,49 @@ test.each<[string, (text: string) => string | Uint8Array]>([
   expect(read('one.md')).toMatch(/^title: '?One/m);
   expect(read('one.md')).toContain('Zoë\n\n```sql\nSELECT 1\n-- Café\n```');
 });
+
+describe.each([
+  ['ANSI', (text: string) => Buffer.from(text, 'latin1')],
+  ['UTF-16 without a byte order mark', (text: string) => Buffer.from(text, 'utf16le')],
+])('a file saved as %s', (_name, save) => {
+  const other = { 'other/two.md': post() };
+
+  test.each([
+    ['one.md', post('Größe'), {}],
+    ['export.xml', '<rss xmlns:wp="x"><channel><title>Größe</title></channel></rss>', {}],
+    ['site/_config.yml', 'exclude: [Größe]\n', { 'site/_posts/2020-01-02-one.md': post() }],
+  ])('is refused by name, and other posts are imported: %s', (path, text, posts) => {
+    const { names, report } = importFixture({ [path]: save(text), ...posts, ...other });
+    expect(names).toEqual(['two.md']);
+    expect(report).toMatch(new RegExp(`save it as UTF-8.*\\n +old/${path}:\\d`));
+  });
+
+  test.each([
+    ['a.sql', ':::code source="includes/a.sql":::'],
+    ['a.mdx', "import A from './includes/a.mdx';\n\n<A />"],
+  ])('is left out of the post that includes it, which becomes a draft: %s', (name, include) => {
+    const { read, report } = importFixture({
+      'one.mdx': post(`${include}\n\nKept.`),
+      [`includes/${name}`]: save('Größe'),
+    });
+    expect(read('one.md')).toMatch(/\ndraft: true\n---\n\nKept\.\n$/);
+    expect(report).toMatch(new RegExp(`save it as UTF-8.*\\n.*${name}`));
+  });
+
+  test('stops the import before it writes anything if it is the site’s own list of tags', () => {
+    const result = importFixture({ '../content/tags.yaml': save('# Größe\n'), ...other });
+    expect(result).toMatchObject({ code: 2, names: [] });
+    expect(result.errorOutput).toMatch(/tags\.yaml:1: .*save it as UTF-8/);
+  });
+});
+
+test.each(['draft:true', 'subtitle: a: b', 'subtitle: "Unclosed', 'keywords: [a'])(
+  'a post with the invalid front matter line %j keeps its other values, and is a draft',
+  (line) => {
+    const { read, report } = importFixture({
+      'a.md': `---\ntitle: One\n${line}\ndate: 2020-01-02\n---\nText.\n`,
+    });
+    expect(read('a.md')).toMatch(/title: 'One'[^]*date: 2020-01-02[^]*draft: true/);
+    expect(report).toMatch(/syntax error.*\n +old\/a\.md:\d/);
+  },
+);

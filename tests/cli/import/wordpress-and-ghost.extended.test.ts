@@ -150,16 +150,6 @@ test('Ghost email-only posts become drafts, pages are reported and numeric dates
   );
 });
 
-test('an export with one invalid byte is still read as UTF-8, and the line is reported', () => {
-  const bytes = Buffer.from(wordpressExport('Größe und\n\nÜbung in Te?.'));
-  bytes[bytes.indexOf('Te?') + 2] = 0xe2;
-  const { read, report } = importFixture({ 'export.xml': bytes });
-  expect(read('hello.md')).toContain('Größe und\n\nÜbung in Te\uFFFD.');
-  expect(report).toContain(
-    'An invalid character in the file was replaced with "\uFFFD" (1)\n    old/export.xml:3  ',
-  );
-});
-
 const entry = (name: string): string =>
   item(`<content:encoded><![CDATA[Text of ${name}.]]></content:encoded>`)
     .replace('Hello &amp; more', name)

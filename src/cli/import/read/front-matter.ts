@@ -40,32 +40,34 @@ function withoutAliases(text: string): string {
   );
 }
 
-/** Parses YAML leniently: an invalid line is repaired or dropped so that the rest can be read. */
+/** Returns the mapping in a YAML text, or undefined if the text is invalid or is not a mapping. */
+function parseMapping(text: string): PostFrontMatter | undefined {
+  const document = parseDocument(text, {
+    uniqueKeys: false,
+    logLevel: 'error',
+    // Accept a closing bracket at the start of a line, although the specification forbids it.
+    strict: false,
+  });
+  if (document.errors.length > 0) return undefined;
+  const value: unknown = document.toJS() ?? {};
+  return isPlainObject(value) ? value : undefined;
+}
+
+/** Parses YAML. If it is invalid, reads each top-level key separately, and an invalid value as text. */
 export function parseLenientYaml(text: string): {
   frontMatter: PostFrontMatter;
   errorLines: number[];
 } {
-  const withoutTabs = text.replace(/^\t+/gm, (tabs) => '  '.repeat(tabs.length));
-  const lines = withoutAliases(withoutTabs).split('\n');
-  const errorLines: number[] = [];
-  for (;;) {
-    const document = parseDocument(lines.join('\n'), {
-      uniqueKeys: false,
-      logLevel: 'error',
-      // Accept a closing bracket at the start of a line, although the specification forbids it.
-      strict: false,
-    });
-    const errorLine = document.errors[0]?.linePos?.[0].line;
-    if (errorLine === undefined) {
-      const value: unknown = document.errors.length === 0 ? document.toJS() : undefined;
-      return { frontMatter: isPlainObject(value) ? value : {}, errorLines };
-    }
-    if (!lines[errorLine - 1])
-      return { frontMatter: UNREADABLE, errorLines: [...errorLines, errorLine] };
-    const [, key, value = ''] = /^([\w.-]+:\s+)([^'].*)/.exec(lines[errorLine - 1] ?? '') ?? [];
-    lines[errorLine - 1] = key ? key + quoteYamlString(value) : '';
-    if (!errorLines.includes(errorLine)) errorLines.push(errorLine);
+  const yaml = withoutAliases(text.replace(/^\t+/gm, (tabs) => '  '.repeat(tabs.length)));
+  const mapping = parseMapping(yaml);
+  if (mapping) return { frontMatter: mapping, errorLines: [] };
+  const frontMatter: Record<string, unknown> = {};
+  for (const entry of yaml.split(/^(?=\w)/m)) {
+    const [, key, value] = /^([\w.-]+):[ \t]*(.*)/.exec(entry) ?? [];
+    Object.assign(frontMatter, parseMapping(entry) ?? (key && { [key]: value }));
   }
+  const [error] = parseDocument(yaml, { uniqueKeys: false, strict: false }).errors;
+  return { frontMatter, errorLines: [error?.linePos?.[0].line ?? 1] };
 }
 
 function stringifyDates(value: unknown): unknown {
@@ -103,11 +105,6 @@ export function parseVariableAssignments(text: string): PostFrontMatter {
     pairs.toReversed().map(([, key = '', , quoted, bare = '']) => [key, quoted ?? bare]),
   );
 }
-
-/** A post with unreadable front matter may have been private, so it is imported as a draft. */
-const UNREADABLE: PostFrontMatter = {
-  draft: 'true (assumed because the front matter cannot be read)',
-};
 
 /** Returns the index after the JSON object that starts the text, or -1 if it is unclosed. */
 export function endOfObject(text: string): number {
@@ -153,13 +150,13 @@ export function splitPostFrontMatter(text: string): FrontMatterAndBody {
     const lineOffset = text.slice(0, block.indexOf(content)).split('\n').length - 1;
     if (language === 'json' || delimiter === ';;;') {
       const json = readJson(content.trim().startsWith('{') ? content.trim() : `{${content}}`);
-      const frontMatter = json?.frontMatter ?? UNREADABLE;
+      const frontMatter = json?.frontMatter ?? {};
       return { frontMatter, format: 'json', body, errorLines: json ? [] : [lineOffset] };
     }
     if (language !== undefined && !/^(?:yaml|yml|toml)$/i.test(language)) {
-      const variables = parseVariableAssignments(content);
-      const frontMatter = Object.keys(variables).length > 0 ? variables : UNREADABLE;
-      return { frontMatter, format: 'lines', body, errorLines: [] };
+      const frontMatter = parseVariableAssignments(content);
+      const errorLines = Object.keys(frontMatter).length > 0 ? [] : [lineOffset];
+      return { frontMatter, format: 'lines', body, errorLines };
     }
     const format = language === 'toml' || delimiter === '+++' ? 'toml' : 'yaml';
     const { frontMatter, errorLines } = (format === 'toml' ? parseLenientToml : parseLenientYaml)(

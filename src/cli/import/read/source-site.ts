@@ -53,7 +53,7 @@ function docusaurusSettings(text: string): Readonly<Record<string, unknown>> {
 }
 
 function settingsIn(file: string): Readonly<Record<string, unknown>> {
-  const text = readTextFile(file).text;
+  const text = readTextFile(file);
   if (/\.ya?ml$/.test(file))
     return parseLenientYaml(text.replaceAll(/!!?[\w/:.]+/g, '')).frontMatter;
   if (file.endsWith('.toml')) return parseLenientToml(text).frontMatter;
@@ -133,7 +133,7 @@ function foldersTo(file: string, { folder }: SourceSite): string[] {
 function hugoCascade(folder: string): PostFrontMatter[] {
   const file = join(folder, '_index.md');
   if (!existsSync(file)) return [];
-  return [splitPostFrontMatter(readTextFile(file).text).frontMatter['cascade']]
+  return [splitPostFrontMatter(readTextFile(file)).frontMatter['cascade']]
     .flat()
     .filter(isPlainObject);
 }
@@ -145,7 +145,7 @@ function eleventyFolderData(folder: string): PostFrontMatter[] {
     .map((extension) => path + extension)
     .find(existsSync);
   if (file === undefined) return [];
-  const text = readTextFile(file).text;
+  const text = readTextFile(file);
   return [
     file.endsWith('.json') ? parseLenientYaml(text).frontMatter : parseVariableAssignments(text),
   ];

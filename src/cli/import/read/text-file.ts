@@ -1,20 +1,37 @@
 import { readFileSync } from 'node:fs';
-import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
-import type { ImportWarning } from '../types.ts';
+import { basename } from 'node:path';
+import { decodeText } from '#authoring';
+import { UsageError } from '../../simulate/arguments.ts';
+import { withForwardSlashes } from '../paths.ts';
+import type { ImportReportEntry, ImportWarning } from '../types.ts';
 
-const INVALID_CHARACTER_MESSAGE = 'An invalid character in the file was replaced with "\uFFFD"';
+/** Thrown for a file that is neither UTF-8 nor UTF-16 with a byte order mark. */
+export class UndecodableFileError extends UsageError {
+  /** The file and line, and the advice on how to save the file. */
+  readonly entry: ImportReportEntry;
 
-/** Returns a warning with some context for each line that has a Unicode replacement character. */
-function invalidCharacterWarnings(text: string): ImportWarning[] {
-  return text.split('\n').flatMap((line, index) => {
-    const detail = /.{0,20}\uFFFD.{0,20}/.exec(line)?.[0];
-    return detail === undefined
-      ? []
-      : [{ message: INVALID_CHARACTER_MESSAGE, detail, line: index + 1 }];
-  });
+  constructor(entry: ImportReportEntry) {
+    super(`${entry.location}: ${entry.message}`);
+    this.entry = entry;
+  }
 }
 
-export function readTextFile(file: string): { text: string; warnings: ImportWarning[] } {
-  const text = legacyHookDecode(readFileSync(file)).replaceAll(/\r\n?/g, '\n');
-  return { text, warnings: invalidCharacterWarnings(text) };
+/** Reads a file with any line endings. */
+export function readTextFile(file: string): string {
+  const text = decodeText(readFileSync(file));
+  if (typeof text === 'string') return text.replaceAll(/\r\n?/g, '\n');
+  const location = `${withForwardSlashes(file)}:${text.line}`;
+  throw new UndecodableFileError({ message: text.message, location });
+}
+
+/** Reads a file that a post includes, or adds a warning if it cannot be decoded. */
+export function readIncludedText(file: string, warnings: ImportWarning[]): string | undefined {
+  try {
+    return readTextFile(file);
+  } catch (error) {
+    if (!(error instanceof UndecodableFileError)) throw error;
+    const message = `An included file was left out, because ${error.entry.message}`;
+    warnings.push({ message, detail: basename(file), makesDraft: true });
+    return undefined;
+  }
 }

@@ -5,7 +5,7 @@ import { slug } from 'github-slugger';
 import { parseHtmlAttributes, escapeLabel } from '#authoring';
 import { splitPostFrontMatter } from '../read/front-matter.ts';
 import type { ConversionResult, ImportWarning } from '../types.ts';
-import { readTextFile } from '../read/text-file.ts';
+import { readIncludedText } from '../read/text-file.ts';
 
 /** Matches a private comment: `%% … %%`. */
 const AUTHORS_COMMENT = /(?<![\p{L}\p{N}%])%%(?:[^%\n]+|\s[\s\S]*?)%%/gu;
@@ -110,8 +110,8 @@ function readIncludedFile(
   warnings: ImportWarning[],
 ): string | undefined {
   const fullPath = join(dirname(postFile), path.replace(/^~\//, '').replace(/[?#].*$/, ''));
-  if (existsSync(fullPath)) return readTextFile(fullPath).text;
-  warnings.push({ message: 'An included file was not found', detail: path });
+  if (existsSync(fullPath)) return readIncludedText(fullPath, warnings);
+  warnings.push({ message: 'An included file was not found', detail: path, makesDraft: true });
   return undefined;
 }
 

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { maskCode, parseHtmlAttributes, transformOutsideCodeFences } from '#authoring';
 import type { ConversionResult, Post, ImportWarning } from '../types.ts';
 import { splitPostFrontMatter } from '../read/front-matter.ts';
-import { readTextFile } from '../read/text-file.ts';
+import { readIncludedText } from '../read/text-file.ts';
 
 const IMPORT_OR_EXPORT =
   /^(?:import\s+(?:([\w*{][^\n]*?)\s+from\s+)?['"]([^'"\n]+)['"];?|export\s+(?:const|default|function)[^\n]*)[ \t]*$/gm;
@@ -63,10 +63,11 @@ export function dedentComponents(text: string): string {
 
 /** Converts an imported Markdown file and leaves its code unchanged. */
 function convertPartial(file: string): ConversionResult {
-  const { body } = splitPostFrontMatter(readTextFile(file).text);
+  const fileWarnings: ImportWarning[] = [];
+  const { body } = splitPostFrontMatter(readIncludedText(file, fileWarnings) ?? '');
   const masked = maskCode(dedentComponents(body), true);
   const { text, warnings } = convertMdxComponents(masked.text, file);
-  return { text: masked.restore(text).trim(), warnings };
+  return { text: masked.restore(text).trim(), warnings: [...fileWarnings, ...warnings] };
 }
 
 /**
