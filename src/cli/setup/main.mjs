@@ -1,13 +1,18 @@
 // Installs missing packages and a supported Node. npm runs this before `npm start` and `npm test`,
 // whose commands then find both in node_modules/.bin.
 import { installMissingPackages } from './install.mjs';
-import { ensureNode, unsupportedNodeMessage } from './node.mjs';
+import { canProvideNode, ensureNode, unsupportedNodeMessage } from './node.mjs';
 
-if (!installMissingPackages(process.cwd())) {
-  console.error('The installation failed. See the messages above for the cause.');
+/**
+ * @param {string} message
+ * @returns {never}
+ */
+function fail(message) {
+  console.error(message);
   process.exit(1);
 }
-if (ensureNode(process.cwd()) === undefined) {
-  console.error(unsupportedNodeMessage());
-  process.exit(1);
-}
+
+if (!canProvideNode(process.version)) fail(unsupportedNodeMessage());
+if (!installMissingPackages(process.cwd()))
+  fail('The installation failed. See the messages above for the cause.');
+if (ensureNode(process.cwd()) === undefined) fail(unsupportedNodeMessage());

@@ -15,10 +15,27 @@ export const SUPPORTED_NODE_VERSIONS = '22 (22.23.4 or later), 24, or 26 or late
  * @returns {boolean} whether that Node can run this project
  */
 export function isSupportedNodeVersion(version) {
-  const [major = 0, minor = 0, patch = 0] = version.replace(/^v/, '').split('.').map(Number);
+  const [major = 0, minor = 0, patch = 0] = partsOf(version);
   if (major === 22) return minor > 23 || (minor === 23 && patch >= 4);
   return major === 24 || major >= 26;
 }
+
+/**
+ * Checks that a Node version is supported, or can install one that is. It has to match `engines` in
+ * package.json, because npm skips the native bindings under any other version.
+ * @param {string} version
+ * @param {Machine} [machine]
+ * @returns {boolean}
+ */
+export function canProvideNode(version, machine = process) {
+  if (isSupportedNodeVersion(version)) return true;
+  const [major = 0, minor = 0] = partsOf(version);
+  const getsBindings = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22;
+  return getsBindings && availableNodeDownloadSources(machine).length > 0;
+}
+
+/** @param {string} version */
+const partsOf = (version) => version.replace(/^v/, '').split('.').map(Number);
 
 /**
  * Returns the system's Node if it is supported, and otherwise the project's own, which is installed
