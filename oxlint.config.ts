@@ -129,7 +129,7 @@ export default defineConfig({
       files: [
         '*.config.{ts,mjs}',
         'components/article/hydration/hydration-directive.ts',
-        'tests/browser/support/{fonts,install-programs}.ts',
+        'tests/browser/support/{browser,fonts}.ts',
       ],
       rules: { 'import/no-default-export': 'off' },
     },

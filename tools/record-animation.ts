@@ -5,7 +5,7 @@ import { chromium, type Locator } from '@playwright/test';
 import sharp from 'sharp';
 import { startStaticServer } from '../src/cli/serve/static-server.ts';
 import { projectRoot } from '../src/cli/tools/run-tool.ts';
-import { findProgram } from './programs/find-program.ts';
+import { ensureBrowser } from './programs/ensure-browser.ts';
 
 const OUTPUT = 'docs/failover.gif';
 const MAX_BYTES = 1_000_000;
@@ -56,10 +56,11 @@ async function recordPull(player: Locator): Promise<Buffer[]> {
 
 const folder = join(projectRoot, 'dist');
 if (!existsSync(folder)) exitWithError('the site is not built. Run "npm run build" first.');
-const program = findProgram('chromium');
-if (program.type === 'none') exitWithError(program.reason);
 
-const browser = await chromium.launch({ executablePath: program.path, args: ['--disable-gpu'] });
+const browser = await chromium.launch({
+  executablePath: await ensureBrowser(),
+  args: ['--disable-gpu'],
+});
 const page = await browser.newPage({
   viewport: { width: 860, height: 900 },
   serviceWorkers: 'block',

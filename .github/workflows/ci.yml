@@ -36,7 +36,7 @@ jobs:
         with:
           node-version-file: .nvmrc
           cache: npm
-      - run: npm ci && npm run ${{ vars.OWN_CONTENT == 'true' && 'test:own-content' || 'test' }}
+      - run: npm run ${{ vars.OWN_CONTENT == 'true' && 'test:own-content' || 'test' }}
       - if: ${{ !cancelled() && runner.os == 'Linux' }}
         run: npm run lint
 

@@ -3,9 +3,6 @@
 /** The tag of those tests. A browser test has it in its title, as `@content`. */
 export const CONTENT_TAG = 'content';
 
-/** The tag of the browser test that exists only if a published article has a `<Do>`. */
-export const INLINE_ACTION_TAG = 'inline-action';
-
 const remedy = process.env['GITHUB_ACTIONS']
   ? 'set the repository variable OWN_CONTENT to true.'
   : 'run: npm run test:own-content';

@@ -28,7 +28,7 @@ test.each(['chromium', 'google-chrome', 'microsoft-edge'])(
   async (name) => {
     const path = addStubCommand(folder, name);
     const install = failingInstaller();
-    expect(await ensureBrowser([install])).toEqual({ type: 'found', path });
+    expect(await ensureBrowser([install])).toBe(path);
     expect(install).not.toHaveBeenCalled();
   },
 );
@@ -40,23 +40,17 @@ test('without a browser, the installers are tried until one succeeds', async () 
     async () => void addStubCommand(folder, 'chromium'),
     last,
   ]);
-  expect(browser).toEqual({
-    type: 'found',
-    path: expect.stringContaining(join(folder, 'chromium')),
-  });
+  expect(browser).toContain(join(folder, 'chromium'));
   expect(last).not.toHaveBeenCalled();
 });
 
 test('if every installer fails, the message says how to provide a browser', async () => {
-  expect(await ensureBrowser([failingInstaller()])).toEqual({
-    type: 'none',
-    reason: expect.stringMatching(/Chrome or Edge.*CHROMIUM_PATH/),
-  });
+  await expect(ensureBrowser([failingInstaller()])).rejects.toThrow('CHROMIUM_PATH');
 });
 
 test('a wrong CHROMIUM_PATH is reported without installing a browser', async () => {
   vi.stubEnv('CHROMIUM_PATH', join(folder, 'missing'));
   const install = failingInstaller();
-  expect(await ensureBrowser([install])).toMatchObject({ type: 'none' });
+  await expect(ensureBrowser([install])).rejects.toThrow('missing');
   expect(install).not.toHaveBeenCalled();
 });

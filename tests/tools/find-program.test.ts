@@ -1,9 +1,7 @@
 import { dirname } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { findProgram, needsInstalling } from '../../tools/programs/find-program.ts';
+import { findProgram } from '../../tools/programs/find-program.ts';
 import { PROGRAMS } from '../../tools/programs/required-programs.ts';
-import { createTempContent } from '../authoring/support/content.ts';
-import { addStubCommand } from './support/stub-command.ts';
 
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -26,15 +24,4 @@ test('findProgram does not search elsewhere if CHROMIUM_PATH names a missing fil
   vi.stubEnv('CHROMIUM_PATH', '/no/such/browser');
   const reason = 'CHROMIUM_PATH is set to /no/such/browser, which does not exist.';
   expect(findProgram('chromium')).toEqual({ type: 'none', reason });
-});
-
-test('the headless shell is still installed if only full Chromium is present, unless CHROMIUM_PATH is set', () => {
-  const { root } = createTempContent({});
-  vi.stubEnv('PATH', root);
-  vi.stubEnv('CHROMIUM_PATH', addStubCommand(root, 'chromium'));
-  expect(needsInstalling('chromium')).toBe(false);
-  vi.stubEnv('CHROMIUM_PATH', '');
-  expect(needsInstalling('chromium')).toBe(true);
-  addStubCommand(root, 'chromium-headless-shell');
-  expect(needsInstalling('chromium')).toBe(false);
 });

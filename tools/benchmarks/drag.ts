@@ -4,7 +4,7 @@ import { chromium, type Locator, type Page } from '@playwright/test';
 import { startStaticServer } from '../../src/cli/serve/static-server.ts';
 import { projectRoot } from '../../src/cli/tools/run-tool.ts';
 import { buildSite } from '../compare-with-commit/build-site.ts';
-import { findProgram, installPrograms } from '../programs/find-program.ts';
+import { ensureBrowser } from '../programs/ensure-browser.ts';
 import { medianOf } from './measure.ts';
 import { printHeading, printMeasurement } from './print.ts';
 
@@ -81,10 +81,8 @@ const folder =
   process.argv[2] === 'true' ? await buildSite(projectRoot) : join(projectRoot, 'dist');
 const port = Number(process.env['SITE_PORT'] ?? 4340);
 const site = await startStaticServer({ folder, host: '127.0.0.1', port, attempts: 100 });
-await installPrograms('chromium');
-const program = findProgram('chromium');
 const browser = await chromium.launch({
-  ...(program.type === 'found' && { executablePath: program.path }),
+  executablePath: await ensureBrowser(),
   args: ['--disable-gpu'],
 });
 for (const rate of [1, 4]) {

@@ -8,11 +8,8 @@ export interface ExternalProgram {
   readonly fallbackPaths?: readonly string[];
   /** Arguments, such as `--version`, that verify the program works by exiting with code 0. */
   readonly verifyArguments: readonly string[] | undefined;
+  /** The Debian package that contains it. */
   readonly package: string;
-  /** Other Debian packages to install with it. */
-  readonly companionPackages?: readonly string[];
-  /** True to install the Debian package even if a slower alternative is already installed. */
-  readonly prefersPackage?: true;
   /** The environment variable that overrides the program's path. */
   readonly pathVariable?: string;
   /** Alternative installation advice, shown if the program is missing. */
@@ -52,9 +49,6 @@ export const PROGRAMS = {
     ],
     verifyArguments: browserCheckArgs,
     package: 'chromium-headless-shell',
-    // A minimal system has none of the site's interface fonts. The label tests also use DejaVu Sans.
-    companionPackages: ['fonts-liberation', 'fonts-dejavu-core'],
-    prefersPackage: true,
     pathVariable: 'CHROMIUM_PATH',
     alternativeAdvice:
       'install Chrome or Edge, run npx playwright install --with-deps chromium, or set CHROMIUM_PATH to the path of the browser',
@@ -72,8 +66,7 @@ export const PROGRAMS = {
     commands: ['apache2', 'httpd'],
     verifyArguments: ['-v'],
     // Unlike the apache2 package, this one does not add a service that listens on port 80.
-    package: 'apache2-bin',
-    companionPackages: ['media-types'],
+    package: 'apache2-bin media-types',
   },
   nginx: { commands: ['nginx'], verifyArguments: ['-v'], package: 'nginx-light' },
   python: {

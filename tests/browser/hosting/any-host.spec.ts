@@ -15,7 +15,7 @@ const setups: readonly HostingSetup[] = [
 ];
 
 /**
- * Only the most limited setup is tested without --deep. All other tests use the built-in server,
+ * Only the most limited setup is tested outside the deep suite. All other tests use the built-in server,
  * and headers.spec.ts checks the nginx and Apache configurations.
  */
 const isDefault = ({ server, path }: HostingSetup): boolean =>

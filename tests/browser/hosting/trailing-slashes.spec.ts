@@ -8,7 +8,7 @@ const setups: readonly HostingSetup[] = ['/', '/a/b/'].flatMap((path) => [
 ]);
 
 for (const setup of setups) {
-  // Only the setup most likely to break runs without --deep: a base path on a host that removes
+  // Only the setup most likely to break runs outside the deep suite: a base path on a host that removes
   // trailing slashes.
   const deepTag = setup.path === '/' || setup.server.includes('ignores') ? '@deep' : '';
   test.describe(`on ${setup.server}, at ${setup.path} @desktop ${deepTag}`, () => {

@@ -28,13 +28,13 @@ const ARTICLES = [
   'database-availability-groups',
 ];
 
-/** Without --deep, one article is tested at a desktop size and another at a phone size. */
+/** Outside the deep suite, one article is tested at a desktop size and another at a phone size. */
 const DEFAULT_WIDTHS: Readonly<Record<string, number>> = {
   'single-copy-clusters': 1440,
   'local-continuous-replication': SMALL_PHONE.width,
 };
 
-/** Without --deep, only this many action links of each simulation are clicked. */
+/** Outside the deep suite, only this many action links of each simulation are clicked. */
 const LINKS_PER_SIMULATION = process.env['DEEP'] ? Infinity : 2;
 
 /** Returns the element's distance from the top of the viewport. */

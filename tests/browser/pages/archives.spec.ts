@@ -61,7 +61,7 @@ test('Following the "next" links visits the articles of a series in order', asyn
   const heading = page.getByRole('heading', { level: 1 });
   const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });
   expect(titles.at(-1)).toMatch(/^Standby continuous replication/);
-  // Without --deep, only the first link is followed.
+  // Outside the deep suite, only the first link is followed.
   for (const title of titles.slice(1, process.env['DEEP'] ? undefined : 2)) {
     await adjacentLinks.locator('[rel="next"]').click();
     await expect(heading).toContainText(title);

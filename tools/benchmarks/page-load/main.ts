@@ -8,7 +8,7 @@ import { projectRoot } from '../../../src/cli/tools/run-tool.ts';
 import { buildSite } from '../../compare-with-commit/build-site.ts';
 import { extractCommit } from '../../compare-with-commit/extract-commit.ts';
 import { DISABLE_FEATURES_FLAG } from '../../programs/chromium-features.ts';
-import { findProgram, installPrograms } from '../../programs/find-program.ts';
+import { ensureBrowser } from '../../programs/ensure-browser.ts';
 import { medianOf } from '../measure.ts';
 import { formatValue, printHeading, printMeasurement } from '../print.ts';
 import {
@@ -94,10 +94,8 @@ const baselineSite = await serve(await builtFolderOf(against));
 const currentSite = await serve(
   shouldBuild === 'true' ? await buildSite(projectRoot) : join(projectRoot, 'dist'),
 );
-await installPrograms('chromium');
-const program = findProgram('chromium');
 const browser = await chromium.launch({
-  ...(program.type === 'found' && { executablePath: program.path }),
+  executablePath: await ensureBrowser(),
   args: ['--disable-gpu', '--font-render-hinting=none', DISABLE_FEATURES_FLAG],
 });
 

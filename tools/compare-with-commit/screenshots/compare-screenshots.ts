@@ -2,7 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { projectRoot } from '../../../src/cli/tools/run-tool.ts';
-import { findProgram, installPrograms } from '../../programs/find-program.ts';
+import { ensureBrowser } from '../../programs/ensure-browser.ts';
 import type { Comparison } from '../first-difference.ts';
 import { imageDifference } from './image-difference.ts';
 import type { PageStates } from './page-states.ts';
@@ -32,10 +32,8 @@ export async function compareScreenshots(
 ): Promise<Comparison> {
   rmSync(OUTPUT_FOLDER, { recursive: true, force: true });
   mkdirSync(OUTPUT_FOLDER, { recursive: true });
-  await installPrograms('chromium');
-  const program = findProgram('chromium');
   const browser = await chromium.launch({
-    ...(program.type === 'found' && { executablePath: program.path }),
+    executablePath: await ensureBrowser(),
     // Partial redrawing makes the pixels depend on earlier frames.
     args: ['--disable-gpu', '--disable-partial-raster', '--disable-lcd-text'],
   });

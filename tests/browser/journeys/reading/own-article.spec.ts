@@ -1,6 +1,5 @@
-// Works with any owner's articles, so --own-content runs it too.
+// Works with any owner's articles, so `npm run test:own-content` runs it too.
 import { maskCode } from '#authoring';
-import { INLINE_ACTION_TAG } from '../../../support/supplied-content.ts';
 import { PUBLISHED_ARTICLES } from '../../support/articles.ts';
 import { PlayerDriver } from '../../support/player.ts';
 import { expect, test } from '../../support/test.ts';
@@ -15,7 +14,7 @@ const article = PUBLISHED_ARTICLES.find(({ source }) =>
 );
 
 if (article)
-  test(`An inline action in ${article.slug} runs in its simulation @desktop @quick @${INLINE_ACTION_TAG}`, async ({
+  test(`An inline action in ${article.slug} runs in its simulation @desktop @quick`, async ({
     page,
   }) => {
     await page.goto(`articles/${article.slug}/`);
