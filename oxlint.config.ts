@@ -1,7 +1,37 @@
 import { defineConfig } from 'oxlint';
 import { layerOverrides } from './tools/layers.ts';
 
+/** The members of Math whose results are the same in every JavaScript engine. */
+const EXACT_MATH = 'abs ceil clz32 floor imul max min round sign sqrt trunc PI LN2'.split(' ');
+const TEST_MODIFIERS = 'fail fails fixme only runIf skip skipIf slow todo'.split(' ');
+
+const NO_RANDOM = { object: 'Math', property: 'random', message: 'Use seededRandom.' };
+const NO_INEXACT_MATH = {
+  object: 'Math',
+  allowProperties: EXACT_MATH,
+  message: 'Use integer arithmetic, a lookup table or seededRandom.',
+};
+const NO_CLOCK = { object: 'Date', allowProperties: ['UTC'], message: 'Use simulated time.' };
+const NO_DATE_OBJECT = {
+  selector: ':matches(NewExpression, CallExpression)[callee.name="Date"]',
+  message: 'Use simulated time.',
+};
+const NO_POWER = {
+  selector: '[operator=/^\\*\\*/]:not([left.type="Literal"][right.type="Literal"])',
+  message: 'The result of ** differs between engines. Use multiplication or two literals.',
+};
+const NO_FILE_URL_PATHNAME = {
+  selector:
+    'MemberExpression[property.name="pathname"]:matches([object.arguments.1.object.type="MetaProperty"], [object.callee.name="pathToFileURL"])',
+  message: 'The pathname of a file URL is not a path. Use fileURLToPath.',
+};
+const NO_SKIPPED_TEST = {
+  selector: `MemberExpression[property.name=/^(${TEST_MODIFIERS.join('|')})$/]:matches([object.name=/^(test|it|describe)$/], [object.object.name="test"])`,
+  message: 'Fix or remove the test.',
+};
+
 export default defineConfig({
+  jsPlugins: [{ name: 'eslint-js', specifier: 'oxlint-plugin-eslint' }],
   plugins: ['typescript', 'import', 'unicorn', 'oxc', 'react', 'jsx-a11y', 'vitest'],
   options: {
     typeAware: true,
@@ -18,6 +48,7 @@ export default defineConfig({
     'eslint/no-param-reassign': 'error',
     'eslint/no-var': 'error',
     'eslint/prefer-const': 'error',
+    'eslint-js/no-restricted-syntax': ['error', NO_FILE_URL_PATHNAME, NO_SKIPPED_TEST],
     'import/no-cycle': ['error', { ignoreTypes: false }],
     'import/no-default-export': 'error',
     'import/no-duplicates': ['error', { preferInline: true }],
@@ -38,8 +69,6 @@ export default defineConfig({
       { considerDefaultExhaustiveForUnions: true },
     ],
     'unicorn/no-array-sort': 'off',
-    'vitest/no-disabled-tests': 'error',
-    'vitest/no-focused-tests': 'error',
     // Groups of buttons or diagram components have no native element; fieldset is meant for forms.
     'jsx-a11y/prefer-tag-over-role': 'off',
     // This rule recognises React's refs but not Preact's.
@@ -48,80 +77,19 @@ export default defineConfig({
   overrides: [
     ...layerOverrides,
     {
-      // The pure layers must give the same result wherever and whenever they run.
-      files: ['src/{model,player/presentation,widgets,site/search,extras}/**'],
+      // The pure layers must give the same result wherever and whenever they run. src/tsconfig.json
+      // hides timers, the DOM and Node's modules from them.
+      files: ['src/{player/presentation,widgets,site/search,extras}/**'],
       rules: {
-        'eslint/no-restricted-globals': [
-          'error',
-          { name: 'performance', message: 'Use simulated time.' },
-          { name: 'queueMicrotask', message: 'Use simulated time.' },
-          { name: 'requestAnimationFrame', message: 'Use simulated time.' },
-          { name: 'requestIdleCallback', message: 'Use simulated time.' },
-          { name: 'setImmediate', message: 'Use simulated time.' },
-          { name: 'setInterval', message: 'Use simulated time.' },
-          { name: 'setTimeout', message: 'Use simulated time.' },
-          { name: 'crypto', message: 'Use seededRandom, so that runs are reproducible.' },
-          { name: 'WebSocket', message: 'Take the value as an argument.' },
-          { name: 'Worker', message: 'Take the value as an argument.' },
-          { name: 'XMLHttpRequest', message: 'Take the value as an argument.' },
-          { name: 'document', message: 'Take the value as an argument.' },
-          { name: 'fetch', message: 'Take the value as an argument.' },
-          { name: 'globalThis', message: 'Take the value as an argument.' },
-          { name: 'history', message: 'Take the value as an argument.' },
-          { name: 'indexedDB', message: 'Take the value as an argument.' },
-          { name: 'localStorage', message: 'Take the value as an argument.' },
-          { name: 'location', message: 'Take the value as an argument.' },
-          { name: 'navigator', message: 'Take the value as an argument.' },
-          { name: 'process', message: 'Take the value as an argument.' },
-          { name: 'self', message: 'Take the value as an argument.' },
-          { name: 'sessionStorage', message: 'Take the value as an argument.' },
-          { name: 'window', message: 'Take the value as an argument.' },
-        ],
-        'eslint/no-restricted-properties': [
-          'error',
-          { object: 'Date', allowProperties: ['UTC'], message: 'Use simulated time.' },
-          {
-            object: 'Math',
-            property: 'random',
-            message: 'Use seededRandom, so that runs are reproducible.',
-          },
-        ],
+        'eslint/no-restricted-properties': ['error', NO_CLOCK, NO_RANDOM],
+        'eslint-js/no-restricted-syntax': ['error', NO_DATE_OBJECT],
       },
     },
     {
-      // The model may use only the Math members that are exact in every JavaScript engine.
-      // This replaces the options above, so the entry for Date is repeated.
       files: ['src/model/**'],
       rules: {
-        'eslint/no-restricted-properties': [
-          'error',
-          { object: 'Date', allowProperties: ['UTC'], message: 'Use simulated time.' },
-          {
-            object: 'Math',
-            allowProperties: [
-              'abs',
-              'ceil',
-              'clz32',
-              'floor',
-              'imul',
-              'max',
-              'min',
-              'round',
-              'sign',
-              'sqrt',
-              'trunc',
-              'E',
-              'LN10',
-              'LN2',
-              'LOG10E',
-              'LOG2E',
-              'PI',
-              'SQRT1_2',
-              'SQRT2',
-            ],
-            message: 'Use integer arithmetic, a lookup table or seededRandom.',
-          },
-        ],
+        'eslint/no-restricted-properties': ['error', NO_CLOCK, NO_INEXACT_MATH],
+        'eslint-js/no-restricted-syntax': ['error', NO_DATE_OBJECT, NO_POWER],
       },
     },
     {
@@ -147,15 +115,7 @@ export default defineConfig({
       rules: { 'eslint/no-unused-vars': 'off', 'eslint/no-var': 'off' },
     },
     {
-      files: [
-        'src/cli/**',
-        'tools/benchmarks/**',
-        'tools/programs/**',
-        'tools/serve-folder.ts',
-        'tools/compare-with-commit/main.ts',
-        'tools/record-animation.ts',
-        'tools/update-golden.ts',
-      ],
+      files: ['src/cli/**', 'tools/**'],
       rules: { 'eslint/no-console': 'off' },
     },
     {
@@ -168,11 +128,7 @@ export default defineConfig({
       },
     },
     {
-      files: ['components/**/*.tsx'],
-      rules: { 'typescript/explicit-module-boundary-types': 'off' },
-    },
-    {
-      files: ['**/*.{js,mjs}'],
+      files: ['components/**/*.tsx', '**/*.{js,mjs}'],
       rules: { 'typescript/explicit-module-boundary-types': 'off' },
     },
   ],

@@ -1,71 +1,89 @@
 // The direction of imports, as options for oxlint's no-restricted-imports.
-import { readdirSync } from 'node:fs';
+import { globSync } from 'node:fs';
+import { dirname } from 'node:path';
 import type { OxlintOverride } from 'oxlint';
 
-const core = ['model', 'presentation', 'availability', 'widgets', 'search'];
-const forComponents = [...core, 'stores', 'authoring', 'site', 'styles', 'components'];
-const extras = ['text-tables', 'log-analyzer', 'playground'];
-const layers = [...forComponents, ...extras, 'hosting', 'layouts'];
+/** Forbidden imports, as a regular expression or as patterns in the style of .gitignore. */
+type Ban = ({ regex: string } | { group: string[] }) & { message: string };
 
-const ban = (regex: string, message: string) => ({ regex, message });
-const noExtras = ban('(\\./|#components/)extras/', 'The core must not import an extra.');
-const noFigures = ban('\\./(simulation|widgets)/', 'The page and shared code import no figure.');
-const onlyPageIndex = ban('/article/(.*/.*|[^i].*)\\.ts$', 'Import components/article/index.ts.');
+// A layer has the name of its entry point in the `imports` field of package.json.
+const PURE_CORE = ['model', 'presentation', 'availability', 'widgets', 'search'];
+const CORE = [...PURE_CORE, 'stores', 'authoring', 'site', 'styles', 'components'];
+const EXTRAS = ['text-tables', 'log-analyzer', 'playground'];
+const LAYERS = [...CORE, ...EXTRAS, 'hosting', 'layouts'];
 
-function folder(path: string, allowed: readonly string[], ...more: object[]): OxlintOverride {
-  const others = layers.filter((layer) => !allowed.includes(layer)).join('|');
-  const roots = path.startsWith('src/')
-    ? 'model|player|widgets|authoring|site|hosting|extras|components'
+const NO_EXTRAS: Ban = {
+  regex: String.raw`(\./|#components/)extras/`,
+  message: 'The core must not import an extra.',
+};
+const NO_FIGURES: Ban = {
+  regex: String.raw`(\./|#components/)(simulation|widgets)/`,
+  message: 'The page and the shared components must not import a figure.',
+};
+const ONLY_ARTICLE_INDEX: Ban = {
+  group: ['**/article/**/*.{ts,tsx}', '!**/article/index.ts'],
+  message: 'Import components/article/index.ts.',
+};
+
+/** Lets the files in a folder import the listed layers, through their entry points. */
+function allow(folder: string, layers: readonly string[], ...bans: Ban[]): OxlintOverride {
+  const forbidden = LAYERS.filter((layer) => !layers.includes(layer));
+  const otherFolders = folder.startsWith('src/')
+    ? 'model|player|presentation|widgets|authoring|site|hosting|extras|cli|components'
     : 'src';
   const patterns = [
-    ban(`^#(${others})(/|$)`, `${path} may import ${allowed.join(', ') || 'no other layer'}.`),
-    ban(`^(\\.\\./)+(${roots}|tests)/`, 'Import another layer through its entry point.'),
-    ...more,
+    {
+      regex: `^#(${forbidden.join('|')})(/|$)`,
+      message: `${folder} may import ${layers.join(', ') || 'no other layer'}.`,
+    },
+    {
+      regex: String.raw`^(\.\./)+(${otherFolders}|tests)/`,
+      message: 'Import another layer through its entry point in package.json, such as #model.',
+    },
+    ...bans,
   ];
   return {
-    files: [`${path}/**`],
+    files: [`${folder}/**`],
     rules: { 'eslint/no-restricted-imports': ['error', { patterns }] },
-  } as OxlintOverride;
+  };
 }
 
-const widgets = readdirSync(new URL('../components/widgets', import.meta.url)).filter(
-  (name) => !name.includes('.'),
+const WIDGETS = globSync('*/widget.ts', { cwd: new URL('../src/widgets', import.meta.url) }).map(
+  dirname,
 );
-const noOtherWidget = (own: string) =>
-  ban(
-    `(\\.\\.|widgets)/(${widgets.filter((name) => name !== own).join('|')})/`,
-    'Widgets are independent.',
-  );
 
-/** A later entry replaces an earlier one. */
+function widgetRules(name: string): OxlintOverride[] {
+  const noOtherWidget = {
+    regex: String.raw`(\.\.|widgets)/(${WIDGETS.filter((other) => other !== name).join('|')})/`,
+    message: 'A widget must not import another widget.',
+  };
+  return [
+    allow(`src/widgets/${name}`, ['model', 'presentation', 'availability'], noOtherWidget),
+    allow(`components/widgets/${name}`, CORE, NO_EXTRAS, ONLY_ARTICLE_INDEX, noOtherWidget),
+  ];
+}
+
+/** For a file in several of these folders, only the last entry counts. */
 export const layerOverrides: OxlintOverride[] = [
-  folder('src/model', []),
-  folder('src/player/presentation', ['model']),
-  folder('src/player/stores', ['model', 'presentation']),
-  folder('src/widgets', ['model', 'presentation', 'availability']),
-  folder('src/widgets/availability', ['model']),
-  folder('src/authoring', core),
-  folder('src/site', [...core, 'authoring']),
-  folder('src/site/search', []),
-  folder('src/hosting', ['search', 'authoring']),
-  folder('src/cli', [...core, 'authoring', 'site', 'hosting']),
-  folder('src/extras/text-tables', []),
-  folder('src/extras/log-analyzer', ['text-tables']),
-  folder('src/extras/playground', ['model', 'presentation', 'widgets', 'text-tables']),
-  folder('src/layouts', forComponents, noExtras),
-  folder('components', forComponents, noExtras),
-  folder('components/{browser,article}', forComponents, noExtras, noFigures),
-  folder('components/shared', forComponents, noExtras, noFigures, onlyPageIndex),
-  folder('components/simulation', forComponents, noExtras, onlyPageIndex),
-  folder('components/extras', [...forComponents, ...extras], onlyPageIndex),
-  ...widgets.flatMap((name) => [
-    folder(`src/widgets/${name}`, ['model', 'presentation', 'availability'], noOtherWidget(name)),
-    folder(
-      `components/widgets/${name}`,
-      forComponents,
-      noExtras,
-      onlyPageIndex,
-      noOtherWidget(name),
-    ),
-  ]),
+  allow('src/model', []),
+  allow('src/player/presentation', ['model']),
+  allow('src/player/stores', ['model', 'presentation']),
+  allow('src/widgets', ['model', 'presentation', 'availability']),
+  allow('src/widgets/availability', ['model']),
+  allow('src/authoring', PURE_CORE),
+  allow('src/site', [...PURE_CORE, 'authoring']),
+  allow('src/site/search', []),
+  allow('src/hosting', ['search', 'authoring']),
+  allow('src/cli', [...PURE_CORE, 'authoring', 'site', 'hosting']),
+  allow('src/extras/text-tables', []),
+  allow('src/extras/log-analyzer', ['text-tables']),
+  allow('src/extras/playground', ['model', 'presentation', 'widgets', 'text-tables']),
+  allow('src/layouts', CORE, NO_EXTRAS),
+  allow('src/pages', [...CORE, ...EXTRAS, 'layouts']),
+  allow('components', CORE, NO_EXTRAS),
+  allow('components/{browser,article}', CORE, NO_EXTRAS, NO_FIGURES),
+  allow('components/shared', CORE, NO_EXTRAS, NO_FIGURES, ONLY_ARTICLE_INDEX),
+  allow('components/{simulation,widgets}', CORE, NO_EXTRAS, ONLY_ARTICLE_INDEX),
+  allow('components/extras', [...CORE, ...EXTRAS], ONLY_ARTICLE_INDEX),
+  ...WIDGETS.flatMap(widgetRules),
 ];

@@ -17,24 +17,44 @@ const pureFolders = [
 const checkedFolders = [...pureFolders, 'src/player/stores'];
 
 const CYCLE = 'import(no-cycle)';
-const GLOBAL = 'eslint(no-restricted-globals)';
+const IMPORT = 'eslint(no-restricted-imports)';
+const SYNTAX = 'eslint-js(no-restricted-syntax)';
 const PROPERTY = 'eslint(no-restricted-properties)';
 
 const IMPURE_EXPRESSIONS = [
   ['Date.now()', PROPERTY],
   ['Math.random()', PROPERTY],
-  ['performance.now()', GLOBAL],
-  ['setTimeout(() => {}, 1)', GLOBAL],
-  ['crypto.randomUUID()', GLOBAL],
-  ['window.innerWidth', GLOBAL],
-  ['process.pid', GLOBAL],
-  ['globalThis.setTimeout(() => {}, 1)', GLOBAL],
+  ['new Date()', SYNTAX],
 ] as const;
 const impureCode = IMPURE_EXPRESSIONS.map(
   ([code], index) => `export const x${index} = ${code};`,
 ).join('\n');
 
+/** Globals that the type checker hides from the pure layers. */
+const HOST_APIS = ['performance', 'setTimeout', 'crypto', 'document', 'process', 'fetch'];
+
+/** A file, its code and the rule that it breaks. */
+const MISTAKES = [
+  ['src/model/power.ts', 'export const cube = (x: number): number => x ** 3;', SYNTAX],
+  ['src/site/path.ts', "export const x = new URL('.', import.meta.url).pathname;", SYNTAX],
+  ['tests/browser/skipped.spec.ts', "import { test } from './test.ts';\ntest.fixme();", SYNTAX],
+  [
+    'tests/browser/focused.spec.ts',
+    "import { test } from './test.ts';\ntest.describe.only();",
+    SYNTAX,
+  ],
+  ['src/model/upwards.ts', "import '#presentation';", IMPORT],
+  ['src/authoring/bypass.ts', "import '../model/run/execute.ts';", IMPORT],
+  ['components/site/extra.ts', "import '../extras/a.ts';", IMPORT],
+  ['components/site/Extra.astro', "---\nimport '#playground';\n---", IMPORT],
+  ['components/article/figure.ts', "import '#components/simulation/a.ts';", IMPORT],
+  ['components/simulation/page.ts', "import '../article/inner.ts';", IMPORT],
+  ['src/widgets/one/widget.ts', "import '../two/widget.ts';", IMPORT],
+] as const;
+
 const FILES: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(MISTAKES),
+  'src/widgets/two/widget.ts': 'export const x = 1;',
   'src/site/value-a.ts': "import './value-b.ts';",
   'src/site/value-b.ts': "import './value-a.ts';",
   'src/site/type-a.ts': "import type { B } from './type-b.ts';\nexport type A = B[];",
@@ -51,11 +71,7 @@ const FILES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(checkedFolders.map((layer) => [`${layer}/impure.ts`, impureCode])),
   'src/model/inexact.ts': 'export const x = Math.log(2);',
   'src/player/presentation/inexact.ts': 'export const x = Math.log(2);',
-  'src/model/allowed.ts': [
-    'export const identity = (process: string): string => process;',
-    'export const start = Date.UTC(2009, 7, 16) + Math.floor(Math.PI);',
-    'export const run = { document: 1 }.document;',
-  ].join('\n'),
+  'src/model/allowed.ts': 'export const x = Date.UTC(2009, 7, 16) + Math.floor(Math.PI) + 2 ** 20;',
 };
 
 interface Diagnostic {
@@ -79,18 +95,20 @@ function lint(...args: readonly string[]): readonly Diagnostic[] {
 }
 
 beforeAll(() => {
-  for (const name of ['package.json', 'tsconfig.json', 'src/tsconfig.json']) {
-    cpSync(join(projectRoot, name), join(folder, name));
-  }
-  for (const name of ['oxlint.config.ts', 'tools/layers.ts'])
-    cpSync(join(projectRoot, name), join(folder, name));
-  mkdirSync(join(folder, 'components/widgets'), { recursive: true });
+  const settings = [
+    'package.json',
+    'tsconfig.json',
+    'src/tsconfig.json',
+    'oxlint.config.ts',
+    'tools/layers.ts',
+  ];
+  for (const name of settings) cpSync(join(projectRoot, name), join(folder, name));
   symlinkSync(join(projectRoot, 'node_modules'), join(folder, 'node_modules'), 'junction');
   for (const [path, text] of Object.entries(FILES)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   }
-  diagnostics = lint('src', 'components');
+  diagnostics = lint('src', 'components', 'tests');
 });
 
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -113,6 +131,10 @@ test.each([
   expect(brokenRulesIn(path)).toEqual([CYCLE]);
 });
 
+test.each(MISTAKES)('oxlint reports the mistake in %s', (path, _code, rule) => {
+  expect(brokenRulesIn(path)).toContain(rule);
+});
+
 test('oxlint does not report a cycle when two modules import the same file', () => {
   expect(brokenRulesIn('src/site/top.ts')).toEqual([]);
 });
@@ -121,18 +143,24 @@ test('oxlint reports a second import statement for the same module', () => {
   expect(brokenRulesIn('src/site/twice.ts')).toEqual(['import(no-duplicates)']);
 });
 
-test.each(pureFolders)('oxlint reports clocks, randomness and host APIs in %s', (layer) => {
+test.each(pureFolders)('oxlint reports clocks and randomness in %s', (layer) => {
   expect(brokenRulesIn(`${layer}/impure.ts`)).toEqual(IMPURE_EXPRESSIONS.map(([, rule]) => rule));
 });
 
-test('oxlint checks the types of the pure layers without the DOM, and those of src/player/stores with it', () => {
+test('oxlint checks the types of the pure layers without host APIs, and those of src/player/stores with them', () => {
   const paths = checkedFolders.map((layer) => `${layer}/element.ts`);
-  for (const path of paths) writeFileSync(join(folder, path), 'export type Root = HTMLElement;');
+  const code = `export const apis = [${HOST_APIS.join()}];`;
+  for (const path of paths) writeFileSync(join(folder, path), code);
   const failures = lint('--type-aware', '--type-check', '--allow=all', ...paths);
-  expect(failures.map(pathOf).toSorted()).toEqual(paths.slice(0, -1).toSorted());
+  expect(failures.map(pathOf).toSorted()).toEqual(
+    paths
+      .slice(0, -1)
+      .flatMap((path) => HOST_APIS.map(() => path))
+      .toSorted(),
+  );
 });
 
-test('oxlint allows clocks, randomness and browser APIs in src/player/stores', () => {
+test('oxlint allows clocks and randomness in src/player/stores', () => {
   expect(brokenRulesIn('src/player/stores/impure.ts')).toEqual([]);
 });
 
@@ -141,6 +169,6 @@ test('oxlint bans Math functions whose results vary between JavaScript engines, 
   expect(brokenRulesIn('src/player/presentation/inexact.ts')).toEqual([]);
 });
 
-test('oxlint allows Date.UTC, deterministic Math functions and local variables named after globals', () => {
+test('oxlint allows Date.UTC, exact Math functions and powers of literals', () => {
   expect(brokenRulesIn('src/model/allowed.ts')).toEqual([]);
 });
