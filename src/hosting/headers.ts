@@ -3,6 +3,9 @@
 /** The folder whose files have a hash of their content in their names. */
 export const HASHED_ASSETS_FOLDER = '/assets/';
 
+/** True for a file in that folder, given its path without a leading slash. */
+export const isHashedAsset = (path: string): boolean => `/${path}`.startsWith(HASHED_ASSETS_FOLDER);
+
 /** The folder of the pages that other pages, often on other sites, embed in iframes. */
 export const EMBED_FOLDER = '/embed/';
 

@@ -139,10 +139,10 @@ test('An author’s additions work under a base path @desktop', async ({
     const hasLibrary = () =>
       page.evaluate(async () => {
         await navigator.serviceWorker.ready;
-        const [name = ''] = await caches.keys();
-        return (await (await caches.open(name)).keys()).some(({ url }) =>
-          url.includes('assets/library.'),
-        );
+        const stored = (await caches.keys()).map(async (name) => (await caches.open(name)).keys());
+        return (await Promise.all(stored))
+          .flat()
+          .some(({ url }) => url.includes('assets/library.'));
       });
     expect(await hasLibrary()).toBe(false);
     await page.goto('articles/library/');

@@ -133,5 +133,5 @@ function mimeTypesPath(program: string): string {
 
 /** Redirects one page within the site, and one to another origin: this server under another name. */
 export const REDIRECT_TWO_PAGES = `
-  rewrite ^/glossary/$ /archive/ redirect;
+  rewrite ^/playground/$ /archive/ redirect;
   rewrite ^/articles/local-continuous-replication/$ http://localhost:$server_port/ redirect;`;
