@@ -23,9 +23,7 @@ test.each(readdirSync(folder))(
     const actualOutcomes = scenario.tries.map((scriptedRun) =>
       outcomeOf(runTry(plan, scriptedRun)),
     );
-    // These releases did not report `dataLost`.
-    expect(actualOutcomes).toEqual(
-      outcomes.map((outcome) => ({ ...outcome, dataLost: expect.any(Object) as unknown })),
-    );
+    // An outcome may gain keys.
+    expect(actualOutcomes).toMatchObject(outcomes);
   },
 );

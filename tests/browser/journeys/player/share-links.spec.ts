@@ -63,6 +63,36 @@ test('A link to an older scenario version warns that the simulation has changed'
   await expect(narration).toContainText('This simulation has changed since the link was created');
 });
 
+/** Links that the Share button of release 0.18.0 copied, with the simulation's ID and the owner shown. */
+const RELEASED_LINKS = [
+  [
+    'articles/single-copy-clusters/#run=scc-two-nodes@1;at=120411;do=60201:power-off+NODE1',
+    'scc-two-nodes',
+    'NODE2',
+  ],
+  ['embed/ccr/#run=ccr@2;at=353986;do=308001:power-off+NODE1', 'ccr', 'NODE2'],
+  [
+    'playground/#cluster=ag-SRV+01,SRV+02-SRV+DR.async.novote-first;windows=2016;SameSubnetThreshold=20;run=cluster@1;at=96201;do=60201:power-off+SRV-01',
+    'playground',
+    'SRV-02',
+  ],
+] as const;
+
+for (const [link, id, owner] of RELEASED_LINKS) {
+  test(`A link from an earlier release opens its run in ${link.split('#')[0]}`, async ({
+    page,
+  }) => {
+    await page.goto(link);
+    const instant = Number(/;at=(\d+)/.exec(link)?.[1]);
+    await new PlayerDriver(page, id).expectState({
+      ready: true,
+      instant,
+      service: 'online',
+      owner,
+    });
+  });
+}
+
 test('A symptom on the troubleshooting page has a simulation that reproduces it', async ({
   page,
 }) => {
