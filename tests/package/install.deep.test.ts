@@ -1,104 +1,130 @@
-// Installs the package as users do, from a tarball and from a git URL.
-import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+// Installs and uses the package as the guide describes, on the oldest Node that it supports.
+// Needs micromamba, which downloads that Node.
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
-import { runAsUser, fetchFromInstalledSite } from './support/user-environment.ts';
+import { delimiter, join, resolve } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import manifest from '../../package.json' with { type: 'json' };
+import { runTool } from '../../src/cli/tools/run-tool.ts';
+import { findFreePort } from '../support/free-port.ts';
+import { codeBlock, guide } from './support/guide.ts';
 
-const project = join(import.meta.dirname, '../..');
+/** The first version in `engines`, without its patch number: conda-forge lacks some patches. */
+const oldestNode = /\d+\.\d+/.exec(manifest.engines.node)?.[0];
 const scratch = mkdtempSync(join(tmpdir(), 'package-'));
+const nodeFolder = join(scratch, 'node');
+
+/** The environment of a user: that Node, and neither the project's tools nor npm's variables. */
+const env = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !/^(?:npm_|INIT_CWD|NODE_|VITEST)/.test(name)),
+  ),
+  PATH: [join(nodeFolder, 'bin'), ...(process.env['PATH'] ?? '').split(delimiter)]
+    .filter((folder) => !folder.includes('node_modules'))
+    .join(delimiter),
+};
+
+/** Runs a shell command as that user and returns its stdout. Throws with its output if it fails. */
+async function run(cwd: string, command: string): Promise<string> {
+  return (await execa(command, { cwd, env, extendEnv: false, shell: true })).stdout;
+}
+
+beforeAll(async () => {
+  const channel = ['--override-channels', '--channel', 'conda-forge'];
+  await execa('micromamba', ['create', '-y', '-p', nodeFolder, ...channel, `nodejs=${oldestNode}`]);
+});
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 /** Copies the working tree, because packing rebuilds the site, which other tests are reading. */
-function copyWorkingTree(name: string): string {
-  const folder = join(scratch, name);
-  const git = (...args: readonly string[]): string =>
-    execFileSync('git', args, { cwd: project, encoding: 'utf8' });
-  const files = git(
-    'ls-files',
-    '-z',
-    '--cached',
-    '--others',
-    '--exclude-standard',
-    '--deduplicate',
-  );
-  for (const file of files.split('\0').filter((name) => name !== '')) {
-    mkdirSync(dirname(join(folder, file)), { recursive: true });
-    cpSync(join(project, file), join(folder, file));
-  }
+function copyWorkingTree(): string {
+  const folder = mkdtempSync(join(scratch, 'project-'));
+  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard', '--deduplicate'];
+  for (const file of execFileSync('git', args, { encoding: 'utf8' }).split('\0').filter(Boolean))
+    cpSync(resolve(file), join(folder, file));
   return folder;
 }
 
 /** Packs the project and returns the path of the tarball. */
 async function createTarball(): Promise<string> {
-  await runAsUser(copyWorkingTree('packed'), 'npm', 'pack', '--pack-destination', scratch);
-  return join(scratch, readdirSync(scratch).find((name) => name.endsWith('.tgz')) ?? '');
+  const folder = copyWorkingTree();
+  await run(folder, 'npm pack');
+  return join(folder, `${manifest.name}-${manifest.version}.tgz`);
 }
 
 /** Commits the working tree to a temporary repository and returns its git URL. */
 async function createRepository(): Promise<string> {
-  const folder = copyWorkingTree('repository');
-  await runAsUser(folder, 'git', 'init', '--quiet');
-  await runAsUser(folder, 'git', 'add', '--all');
-  const author = ['-c', 'user.name=Somebody', '-c', 'user.email=somebody@example.org'];
-  await runAsUser(folder, 'git', ...author, 'commit', '--quiet', '--message', 'Everything');
+  const folder = copyWorkingTree();
+  const author = '-c user.name=Test -c user.email=test@example.org';
+  await run(folder, `git init && git add --all && git ${author} commit --message Everything`);
   return `git+file://${folder}`;
 }
 
-const program = `
-import { execute, outcomeOf, parseTimedAction, planOf } from 'pull-the-plug';
-import { loadScenario } from 'pull-the-plug/scenarios';
-
-const plan = planOf(loadScenario('scc-two-nodes'));
-const { after, action } = parseTimedAction(plan, '60.2s power-off NODE1');
-const execution = execute({ plan, actions: [{ at: after, action }] });
-console.log(outcomeOf(execution).downtimeMs);
-`;
-
-const typedProgram = `${program}
-// @ts-expect-error A duration is a number.
-const text: string = outcomeOf(execution).downtimeMs;
-// @ts-expect-error There is no such event kind.
-execution.occurrences.some(({ kind }) => kind === 'node-eaten');
-`;
+/** Starts the installed server, and returns its URL and a function that presses Ctrl+C. */
+async function startServer(cwd: string, port: number) {
+  // As in a terminal, npx and the server get their own process group, which receives the signal.
+  const server = spawn('npx', ['pull-the-plug', '--port', `${port}`], { cwd, env, detached: true });
+  const closed = once(server, 'close');
+  const interrupt = async (): Promise<void> => {
+    if (server.pid && server.stdout.readable) process.kill(-server.pid, 'SIGINT');
+    await closed;
+  };
+  onTestFinished(interrupt);
+  const output = await Promise.race([once(server.stdout, 'data'), closed]);
+  return { url: new URL(/http:\S+/.exec(String(output))?.[0] ?? ''), interrupt };
+}
 
 describe.each([
   { from: 'a tarball', createPackageSpec: createTarball },
   { from: 'a git URL', createPackageSpec: createRepository },
-])('the package, when installed from $from', { timeout: 1_200_000 }, ({ createPackageSpec }) => {
-  test('the CLI, library, types and site work in an empty folder with no other dependencies', async () => {
-    const folder = mkdtempSync(join(scratch, 'user-'));
-    writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-    await runAsUser(folder, 'npm', 'install', await createPackageSpec());
+])('the package, when installed from $from', ({ createPackageSpec }) => {
+  const folder = mkdtempSync(join(scratch, 'user-'));
 
+  beforeAll(async () => {
+    writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+    writeFileSync(join(folder, 'failover.mjs'), codeBlock('js'));
+    writeFileSync(join(folder, 'mine.yaml'), 'title: Mine\nversion: 1\nextends: scc-two-nodes\n');
+    cpSync('tests/package/support/reference.ts.txt', join(folder, 'reference.ts'));
+    await run(folder, `npm install "${await createPackageSpec()}"`);
+  }, 1_800_000);
+
+  test('has no dependencies', () => {
     const installed = readdirSync(join(folder, 'node_modules'));
     expect(installed.filter((name) => !name.startsWith('.'))).toEqual(['pull-the-plug']);
-    expect(readdirSync(join(folder, 'node_modules/.bin'))).toEqual(['pull-the-plug']);
+  });
 
-    const output = await runAsUser(
-      folder,
-      'npx',
-      'pull-the-plug',
-      'simulate',
-      'scc-two-nodes',
-      '--json',
-    );
-    const { outcome } = JSON.parse(output) as { outcome: { downtimeMs: number } };
-    expect(outcome.downtimeMs).toBeGreaterThan(20_000);
+  test('runs the documented program on the oldest Node', async () => {
+    expect(await run(folder, 'node --version')).toContain(`v${oldestNode}.`);
+    expect(await run(folder, 'node failover.mjs')).toContain(codeBlock('text'));
+  });
 
-    writeFileSync(join(folder, 'run.js'), program);
-    expect(Number(await runAsUser(folder, 'node', 'run.js'))).toBe(outcome.downtimeMs);
+  test('has types, and runs a program that was compiled with them', async () => {
+    const args = ['--strict', '--module', 'nodenext', 'reference.ts'];
+    expect(await runTool('tsc', args, { folder })).toEqual({ code: 0, output: '' });
+    expect(await run(folder, 'node reference.js')).toBe('true');
+  });
 
-    writeFileSync(join(folder, 'typed.ts'), typedProgram);
-    const compiler = join(project, 'node_modules/typescript/bin/tsc');
-    // These options match the defaults of `tsc --init`.
-    const options = ['--strict', '--skipLibCheck', '--module', 'nodenext', '--target', 'es2024'];
-    const typeCheckArgs = [compiler, '--noEmit', ...options, 'typed.ts'];
-    expect(await runAsUser(folder, process.execPath, ...typeCheckArgs)).toBe('');
+  test.each([
+    ...(guide.match(/^npx pull-the-plug (?:simulate|--help).*/gm) ?? []),
+    'npx pull-the-plug simulate mine.yaml --do "1m hang NODE1" --at +5s --until +2m --seed 2',
+    'npx pull-the-plug simulate lcr --try log-disk-dies --summary',
+    'npx pull-the-plug simulate scc-two-nodes --do "1m hang NODE1" --profile windows-server-2008 --set mailboxes=12',
+  ])('runs %s', async (command) => {
+    expect(await run(folder, command)).not.toBe('');
+  });
 
-    expect(await fetchFromInstalledSite(folder, 'embed/scc-two-nodes/')).toContain(
-      'data-simulation',
-    );
+  test('serves the site on the next free port until Ctrl+C', async () => {
+    const first = await startServer(folder, await findFreePort());
+    const { url, interrupt } = await startServer(folder, Number(first.url.port));
+    expect(url.port).not.toBe(first.url.port);
+
+    const page = await fetch(new URL('embed/scc-two-nodes', url));
+    expect(page.url).toBe(`${url.href}embed/scc-two-nodes/`);
+    expect(await page.text()).toContain('data-simulation');
+
+    await interrupt();
+    await expect(fetch(url)).rejects.toThrow('fetch failed');
   });
 });
