@@ -85,7 +85,7 @@ describe.each([
   beforeAll(async () => {
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
     writeFileSync(join(folder, 'failover.mjs'), codeBlock('js'));
-    writeFileSync(join(folder, 'mine.yaml'), 'title: Mine\nversion: 1\nextends: scc-two-nodes\n');
+    writeFileSync(join(folder, 'mine.yaml'), 'title: Mine\nversion: 1\nextends: scc-base\n');
     cpSync('tests/package/support/reference.ts.txt', join(folder, 'reference.ts'));
     await run(folder, `npm install "${await createPackageSpec()}"`);
   }, 1_800_000);

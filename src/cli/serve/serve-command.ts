@@ -16,7 +16,9 @@ const OPTIONS = {
 async function serve(args: readonly string[], folder: string): Promise<string> {
   const [command] = args;
   if (command !== undefined && !command.startsWith('-'))
-    throw new UsageError(`there is no command "${command}"; did you mean "simulate"?`);
+    throw new UsageError(
+      `there is no command "${command}"; use "simulate", or no command to serve the site`,
+    );
   const { values, positionals } = readArguments(args, OPTIONS);
   if (values.help) return USAGE;
   if (positionals.length > 0)
