@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { rolldown } from 'rolldown';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildLibrary } from '../../src/cli/package/build-library.ts';
 import { runTool } from '../../src/cli/tools/run-tool.ts';
@@ -46,6 +47,13 @@ test('the example prints the documented output, and the reference runs', () => {
   const documented = codeBlock('text');
   expect(node('failover.ts').slice(0, documented.length)).toBe(documented);
   expect(node('reference.ts')).toBe('true\n');
+});
+
+test('the main entry point imports nothing from Node, so it works in a browser', async () => {
+  const input = join(folder, 'node_modules/pull-the-plug/lib/index.js');
+  const bundle = await rolldown({ input, platform: 'browser', treeshake: false });
+  const { output } = await bundle.generate();
+  expect(output[0].imports).toEqual([]);
 });
 
 test.each(ENTRY_POINTS)('%s exports what is documented', (name) => {

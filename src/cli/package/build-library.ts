@@ -1,6 +1,8 @@
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { builtinModules } from 'node:module';
 import { join } from 'node:path';
 import { rolldown } from 'rolldown';
+import { esmExternalRequirePlugin } from 'rolldown/plugins';
 import { projectRoot, runTool } from '../tools/run-tool.ts';
 
 /** Rebuilds the lib folder: dependency-free Node modules and their type declarations. */
@@ -19,8 +21,9 @@ async function writeModules(libraryFolder: string): Promise<void> {
       scenarios: 'src/authoring/scenarios/index.ts',
       cli: 'src/cli/pull-the-plug.ts',
     },
-    platform: 'node',
-    // Bundle dependencies as ES modules, because CommonJS needs `require`, which only Node has.
+    // With 'node', every entry point would import node:module, and so fail in a browser.
+    platform: 'neutral',
+    plugins: [esmExternalRequirePlugin({ external: [...builtinModules, /^node:/] })],
     resolve: { mainFields: ['module', 'main'] },
     transform: { target: 'es2023' },
     logLevel: 'silent',
