@@ -3,8 +3,9 @@ import { markdownToMdast, type MdastNode } from 'satteri';
 import { admonitionStyleOf } from '#authoring';
 import { decodeHtmlEntities } from './plain-text.ts';
 import { findLiteralText } from './text/literal-text.ts';
-import { replaceAuthorComments, replaceEmojiShortcodes } from './text/markdown-dialects.ts';
-import type { ImportReportEntry, Post, ImportWarning } from './types.ts';
+import { replaceAuthorComments } from './text/hidden-text.ts';
+import { replaceEmojiShortcodes, TOC_PLACEHOLDER } from './text/markdown-dialects.ts';
+import type { Post, ImportWarning } from './types.ts';
 
 /** Matches fenced code blocks and inline code. */
 const CODE =
@@ -12,16 +13,19 @@ const CODE =
 
 /** Patterns for markup that is never visible on the rendered page. */
 const INVISIBLE_MARKUP: readonly RegExp[] = [
+  TOC_PLACEHOLDER,
+  // Microsoft Learn's includes and layout blocks.
+  /\[!(?:include|code[\w+#-]*)\s*\[[^\]]*\]\([^)]*\)\]|\[!div[^\]]*\]/gi,
   // Matches link and image URLs, but not the quoted title after a URL, which readers can see.
   /(?<=\]\()(?:<[^>\n]*>|(?:\{[{%][\s\S]*?[%}]\}|[^\s()]|\([^\s()]*\))*)|(?<=\])\[(?:[^\]\n]|\n(?!\s*\n))*\]/g,
-  /<!--[\s\S]*?-->|\{\/\*[\s\S]*?\*\/\}|\{\{\/\*[\s\S]*?\*\/\}\}/g,
-  /\{%-?\s*comment\s*-?%\}[\s\S]*?\{%-?\s*endcomment\s*-?%\}/g,
-  /\{::comment\}[\s\S]*?\{:\/(?:comment)?\}/g,
+  /<!--[\s\S]*?-->|\{\/\*[\s\S]*?\*\/\}/g,
   // Wiki syntax: the target of a link that has its own text, image sizes and block IDs.
   /(?<=\[\[)[^\][|\n]+(?=\|)|(?<=!\[\[)[^\][|\n]+|\|\d+(?:x\d+)?(?=\])|#?\^[a-z\d-]{2,}[ \t]*(?=$|\]\])/gim,
   /<(script|style)\b[\s\S]*?<\/\1>/gi,
   /^(?:import\s+(?:[\w*{][^\n]*?\sfrom\s+)?['"][^'"\n]+['"]|export\s+(?:const|default)\b[^\n]*)/gm,
   /\{\{[^{}<%][^{}]*\}\}/g,
+  // The names of WordPress shortcodes for code and media.
+  /\[([a-z]+)\](?=[\s\S]*?\[\/\1\])|\[[a-z]+(?=[ =]https?:[^\]]*\](?!\())/g,
   // The language of an indented code block in Pelican.
   /^[ \t]+#![\w+#-]+$/gm,
   /:(?:fontawesome|material|octicons|simple)-[\w-]+:/g,
@@ -79,11 +83,12 @@ function visibleText(text: string): string {
 
 /** Returns the visible words of Markdown or HTML with their line numbers. Code counts as text. */
 function wordsOf(text: string, firstLine = 1): { word: string; line: number }[] {
-  const withPlainCode = text.replace(
-    CODE,
-    (_whole, _fence, block?: string, _mark?: string, inlineCode = '') =>
+  // These tags can be inside code or a word.
+  const withPlainCode = text
+    .replace(/\{%-?\s*(?:end)?raw\s*-?%\}|<\/?(?:span|font)\b[^>\n]*>/gi, '')
+    .replace(CODE, (_whole, _fence, block?: string, _mark?: string, inlineCode = '') =>
       (block ?? inlineCode).replaceAll(/[^\p{L}\p{M}\p{N}\n]/gu, ' '),
-  );
+    );
   return visibleText(withPlainCode)
     .split('\n')
     .flatMap((line, index) =>
@@ -133,12 +138,6 @@ export function findWordsLostInConversion(
   });
 }
 
-/** Unconverted markup that readers would see, with its line number. */
-interface UnconvertedMarkup {
-  readonly line: number;
-  readonly markup: string;
-}
-
 /** Patterns for other generators' syntax that would appear as plain text. */
 const UNCONVERTED_IN_TEXT: readonly RegExp[] = [
   /\{\{.*?(?:\}\}|$)|\{%.*?(?:%\}|$)/gm,
@@ -151,10 +150,10 @@ const UNCONVERTED_IN_TEXT: readonly RegExp[] = [
   /`{3,}.*|~{3,}.*|\*\*|\$\$/g,
   // Definition lists, abbreviations, formulas, wiki links and wiki comments.
   /^:[ \t]+\S.*|^\*\[[^\]\n]+\]:.*|\\[([].+?\\[)\]]|\$[^$\n]*[\\^_][^$\n]*\$/gm,
-  /!?\[\[(?!\s)[^\][\n]+\]\]|%%/g,
+  /!?\[\[(?!\s)[^\][\n]+\]\]|%%(?!~|[a-z]\b)/gi,
   // Subscripts, superscripts, inserted text, keyboard keys and inline footnotes.
   /~[\w+-]+~|\^[\w+-]+\^|\^\^\w[^^\n]*\^\^|\+\+[\w-]+(?:\+[\w-]+)*\+\+|\^\[[^\]\n]+\]/g,
-  /&(?:amp|lt|gt|quot|nbsp|#\d+);/g,
+  /&(?:amp|lt|gt|quot|nbsp|#\d+);|<!--/g,
 ];
 
 /** Matches Markdown that would appear as plain text inside an HTML block. */
@@ -168,13 +167,8 @@ function isNote(markup: string): boolean {
   return name === '' || (name !== undefined && admonitionStyleOf(name) !== undefined);
 }
 
-function unconvertedMarkupInNode(
-  node: MdastNode,
-  isBlock: boolean,
-  isFirst = true,
-): UnconvertedMarkup[] {
+function unconvertedMarkupInNode(node: MdastNode, isBlock: boolean, isFirst = true): string[] {
   if (node.type === 'text' || node.type === 'html') {
-    const start = node.position?.start.line ?? 1;
     const patterns =
       node.type === 'text'
         ? UNCONVERTED_IN_TEXT
@@ -184,15 +178,12 @@ function unconvertedMarkupInNode(
     // Prefixing U+2060 (word joiner) stops `^` from matching text that follows a link or emphasis.
     const text = `${isFirst ? '' : '\u2060'}${node.value}`.replace(
       /<(pre|script|style)\b[\s\S]*?<\/\1>|<!--[\s\S]*?-->/gi,
-      (match) => match.replace(/[^\n]/g, ''),
+      '',
     );
     return patterns
-      .flatMap((pattern) => [...text.matchAll(pattern)])
-      .filter(({ 0: markup }) => !isNote(markup.trim()))
-      .map(({ 0: markup, index }) => ({
-        line: start + text.slice(0, index).split('\n').length - 1,
-        markup: markup.trim(),
-      }));
+      .flatMap((pattern) => text.match(pattern) ?? [])
+      .map((markup) => markup.trim())
+      .filter((markup) => !isNote(markup));
   }
   const isInline = /^(?:paragraph|heading|tableCell)$/.test(node.type);
   return 'children' in node
@@ -203,14 +194,8 @@ function unconvertedMarkupInNode(
 }
 
 /** Returns the markup outside code that the article's page would show as plain text. */
-export function findUnconvertedMarkup(article: string): UnconvertedMarkup[] {
+export function findUnconvertedMarkup(article: string): string[] {
   return unconvertedMarkupInNode(markdownToMdast(article), true);
-}
-
-/** The problems found by a comparison, located in the original post or in the article. */
-interface ComparisonResult {
-  readonly postWarnings: readonly ImportWarning[];
-  readonly articleEntries: readonly ImportReportEntry[];
 }
 
 const MISSING_TEXT_MESSAGE = 'The converted article is missing text from the original post';
@@ -220,27 +205,17 @@ const UNCONVERTED_MESSAGE = 'Some markup could not be converted and will appear 
  * Compares an article with its original post. The check is independent of the conversion, so
  * anything the importer did not understand shows up as missing words or unconverted markup.
  */
-export function compareWithOriginal(
-  { source }: Post,
-  article: string,
-  path: string,
-): ComparisonResult {
+export function compareWithOriginal({ source, sourceSite }: Post, body: string): ImportWarning[] {
   const literals = findLiteralText(source.text);
-  const unconverted = findUnconvertedMarkup(article).filter(
-    ({ markup }) => !literals.some((literal) => literal.includes(markup)),
+  // Jekyll and Eleventy also run the tags inside code, so these may have hidden some of it.
+  const conditions = /^(?:jekyll|eleventy)$/.test(sourceSite.generator)
+    ? (body.match(/(?<!\\)\{%-?\s*(?:comment|if|unless)\b.*?%\}/g) ?? [])
+    : [];
+  const unconverted = [...findUnconvertedMarkup(body), ...conditions]
+    .filter((markup) => !literals.some((literal) => literal.includes(markup)))
+    .map((detail) => ({ message: UNCONVERTED_MESSAGE, detail }));
+  const missing = findWordsLostInConversion(source.text, body, source.line).map(
+    ({ line, words }) => ({ message: MISSING_TEXT_MESSAGE, detail: words, line }),
   );
-  return {
-    postWarnings: findWordsLostInConversion(source.text, article, source.line).map(
-      ({ line, words }) => ({
-        message: MISSING_TEXT_MESSAGE,
-        detail: words,
-        line,
-      }),
-    ),
-    articleEntries: unconverted.map(({ line, markup }) => ({
-      message: UNCONVERTED_MESSAGE,
-      detail: markup,
-      location: `${path}:${line}`,
-    })),
-  };
+  return [...missing, ...unconverted].map((warning) => ({ ...warning, makesDraft: true }));
 }

@@ -93,8 +93,9 @@ const AMBIGUOUS_DATE_MESSAGE =
 /** Matches front matter keys that hold a date (lower case, no punctuation). */
 const DATE_KEY =
   /^(?:(?:ms|pub|publish|unpublish|expir(?:es?|y|ation))?date|(?:pub|mod)datetime|updateddate|created|published|updated|modified|lastmod|lastmodifiedat|lastupdate|expir(?:es?|y|ation)(?:at)?)$/;
-/** Matches the non-date values, such as "never", that a key such as `published` can have. */
-const NON_DATE_VALUE = /^(?:|~|null|none|never|yes|no|on|off|true|false|[yn])$/i;
+/** Matches the non-date values, such as "never" or Eleventy's "git Created", that a date key can have. */
+const NON_DATE_VALUE =
+  /^(?:|~|null|none|never|yes|no|on|off|true|false|[yn]|(?:git )?(?:created|last modified))$/i;
 /** Matches the placeholder dates that generators write when there is no date. */
 const PLACEHOLDER_DATE = /^000[01]-|-0001\b/;
 
@@ -156,8 +157,8 @@ const longDateFormat = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', tim
 
 /**
  * Normalises post dates to YYYY-MM-DD. An ambiguous date uses the same day and month order as the
- * other dates in its folder or export file. If they are inconclusive, it is read day first and a
- * warning is added.
+ * other dates in its folder or export file. If they are inconclusive, it is read day first and the
+ * post becomes a draft.
  */
 export function normalisePostDates(posts: readonly Post[]): Post[] {
   const orders = detectDateOrders(posts);
@@ -168,7 +169,7 @@ export function normalisePostDates(posts: readonly Post[]): Post[] {
     const isInExport = post.sourceSite.folder === post.file;
     const title = isInExport ? ` (${scalarToString(post.frontMatter['title'])})` : '';
     const warn = (message: string, detail: string): void => {
-      warnings.set(detail.toLowerCase(), { message, detail: detail + title });
+      warnings.set(detail.toLowerCase(), { message, detail: detail + title, makesDraft: true });
     };
     const frontMatter = changeDates(post.frontMatter, (key, text) => {
       if (PLACEHOLDER_DATE.test(text)) return '';

@@ -2,6 +2,7 @@ import { maskCode, parseDay, today } from '#authoring';
 import { findOldUrls, URL_KEYS } from './old-urls.ts';
 import { scalarToString, decodeHtmlEntities } from './plain-text.ts';
 import { isInConfiguredSite } from './read/source-site.ts';
+import { replaceAuthorComments } from './text/hidden-text.ts';
 import type { PostFrontMatter, Post, ImportWarning } from './types.ts';
 
 /** The front matter keys that each field can come from. The first key that has a value is used. */
@@ -36,16 +37,18 @@ const ALIAS_KEYS = ['aliases', 'redirect_from', 'alias'];
 const PUBLISH_DATE_KEYS = ['publishDate', 'publishdate'];
 /** The keys that can also hold a mapping of dates. */
 const NESTED_DATE_KEYS = ['date', 'last_update'];
-const EXPIRY_KEY = /^(?:expir(?:es?|y|ation)(?:_?date|_?at)?|unpublish_?date)$/i;
+const EXPIRY_KEY = /^(?:expir(?:es?|y|ation)(?:[-_]?(?:date|at))?|unpublish[-_]?date)$/i;
 
 /** Front matter keys (lower case, no hyphens) that hide a post when they are true. */
 const HIDE_IF_TRUE_KEYS =
   /^(?:is)?(?:draft|private|unlisted|hidden|hide|protected|headless|wip|secret|unpublished|emailonly|eleventyexcludefromcollections)$/;
 /** Front matter keys that hide a post when they are false. */
 const HIDE_IF_FALSE_KEYS =
-  /^(?:is)?(?:published|publish|public|visible|listed|released|permalink)$/;
+  /^(?:is)?(?:published|publish|dgpublish|render|public|visible|listed|released|permalink)$/;
 const HIDDEN_STATUSES =
-  /^(?:draft|private|pending|hidden|protected|unlisted|inherit|members|paid|tiers|sent)$/i;
+  /^(?:draft|private|pending|hidden|protected|unlisted|unpublished|internal|expired|members|paid|skip)$/i;
+/** In WordPress, Ghost and Pelican, every other status or visibility hides a post. */
+const PUBLIC_STATUSES = /^(?:|publish|published|public|future|scheduled)$/i;
 
 /** True for any YAML 1.1 spelling of false, which several blog generators still accept. */
 const isNo = (value: unknown): boolean =>
@@ -67,22 +70,27 @@ const isListOfPageElements = (value: unknown): boolean =>
   );
 
 /** Returns whether a setting hides the post, or undefined if it is not about visibility. */
-function isHidden(name: string, value: unknown): boolean | undefined {
+function isHidden(name: string, { frontMatter, sourceSite }: Post): boolean | undefined {
   const key = name.toLowerCase().replaceAll(/[-_. ]/g, '');
+  const value = frontMatter[name];
   if (key === 'hide' && isListOfPageElements(value)) return undefined;
   if (HIDE_IF_TRUE_KEYS.test(key)) return isYes(value);
   if (HIDE_IF_FALSE_KEYS.test(key)) return value !== null && isNo(value);
-  if (/^(?:post)?(?:status|visibility)$/.test(key))
-    return HIDDEN_STATUSES.test(scalarToString(value));
+  if (/^(?:post)?(?:status|visibility)$/.test(key)) {
+    return /^(?:wordpress|ghost|pelican)$/.test(sourceSite.generator)
+      ? !PUBLIC_STATUSES.test(scalarToString(value))
+      : HIDDEN_STATUSES.test(scalarToString(value));
+  }
   if (/^(?:post)?password$/.test(key)) return isYes(value);
   return key === 'build' ? isNeverBuilt(value) : undefined;
 }
 
-/** Returns the key and value of the post's expiry date, if it has one. */
-function expiryOf(frontMatter: PostFrontMatter): readonly [name: string, text: string] | undefined {
-  const key = Object.keys(frontMatter).find((name) => EXPIRY_KEY.test(name));
-  const text = key === undefined ? '' : scalarToString(frontMatter[key]).trim();
-  return key === undefined || text === '' || isNo(text) ? undefined : [key, text];
+/** Returns the post's expiry date with its key, if it has one. */
+function expiryOf({ frontMatter }: Post): string | undefined {
+  const found = Object.entries(frontMatter).findLast(
+    ([key, value]) => EXPIRY_KEY.test(key) && isYes(value),
+  );
+  return found && `${found[0]}: ${scalarToString(found[1])}`;
 }
 
 /** Returns a drafts folder in the post's path, unless it is known to be above the site. */
@@ -96,25 +104,17 @@ function draftsFolderOf({ file, sourceSite }: Post): string | undefined {
 }
 
 /**
- * Returns the front matter setting that hides a post on the given day, such as `published: no`. A
- * future date is not returned, because this site also holds an article back until its date.
+ * Returns the setting that hides a post, such as `published: no`. A future date is not returned,
+ * because this site also holds an article back until its date.
  */
-function whyHidden(post: Post, day: string): string | undefined {
-  const { frontMatter } = post;
+function whyHidden(post: Post): string | undefined {
   const folder = draftsFolderOf(post);
   if (folder !== undefined) return `${folder}/`;
-  const found = Object.entries(frontMatter).find(([name, value]) => isHidden(name, value));
-  if (found) {
-    const [name, value] = found;
-    if (/password/i.test(name)) return 'a password';
-    return `${name}: ${typeof value === 'object' ? JSON.stringify(value) : scalarToString(value)}`;
-  }
-  const expiry = expiryOf(frontMatter);
-  if (expiry === undefined) return undefined;
-  const expiryDay = parseDay(expiry[1]);
-  // An unreadable expiry date may have passed, so treat the post as hidden.
-  if (expiryDay === undefined) return expiry.join(': ');
-  return expiryDay <= day ? `expiry date: ${expiryDay}` : undefined;
+  const found = Object.entries(post.frontMatter).find(([name]) => isHidden(name, post));
+  if (!found) return post.exclusion;
+  const [name, value] = found;
+  if (/password/i.test(name)) return 'a password';
+  return `${name}: ${typeof value === 'object' ? JSON.stringify(value) : scalarToString(value)}`;
 }
 
 /** A tag or category of a post, with its slug on the old site if that is known. */
@@ -138,7 +138,8 @@ export interface PostMetadata {
   readonly tags: readonly PostTagOrCategory[];
   readonly categories: readonly PostTagOrCategory[];
   readonly aliases: readonly string[];
-  readonly draft: boolean;
+  /** True if the old site did not publish the post. */
+  readonly isHidden: boolean;
   /** The keys in the post's front matter that the article does not use. */
   readonly droppedKeys: readonly string[];
   readonly warnings: readonly ImportWarning[];
@@ -247,32 +248,35 @@ function droppedKeysOf(post: Post, date: string | undefined): string[] {
       !used.has(key) &&
       !used.has(key.toLowerCase()) &&
       !EXPIRY_KEY.test(key) &&
-      isHidden(key, post.frontMatter[key]) === undefined,
+      isHidden(key, post) === undefined,
   );
 }
 
 const MESSAGES = {
-  hidden: 'Imported as a draft because the original post is not public',
-  expires:
-    'The original post has an expiry date, but the imported article will not expire; remove the article manually on that date',
+  hidden: 'The original post is not public, or may not be',
+  expires: 'The original post has an expiry date, and articles cannot expire',
   futureDate: 'The post is dated in the future, so it will not be published yet',
   undated: 'The post’s date is missing or invalid, so it was set to today’s date',
 } as const;
 
-/** Returns the text of the first level 1 heading. A comment in a code block is not a heading. */
+/** Returns the text of the first level 1 heading. Code and comments have no headings. */
 function firstHeadingOf(markdown: string): string | undefined {
   const code = maskCode(markdown, false);
-  const heading = /^#[ \t]+(.+?)(?:[ \t]+#+)?[ \t]*$/m.exec(code.text)?.[1];
+  const visible = replaceAuthorComments(code.text, () => '').replaceAll(
+    /<!--[^]*?-->|\{\/\*[^]*?\*\/\}/g,
+    '',
+  );
+  const heading = /^#[ \t]+(.+?)(?:[ \t]+#+)?[ \t]*$/m.exec(visible)?.[1];
   return heading && code.restore(heading);
 }
 
 /** Reads a post's metadata from the front matter keys that its generator uses. */
 export function readPostMetadata(post: Post): PostMetadata {
-  const { frontMatter, text, name } = post;
+  const { text, name } = post;
   const heading = firstHeadingOf(text);
   const { date, timeOfDay, updated } = datesOf(post);
-  const hiddenReason = whyHidden(post, today());
-  const expiryDay = parseDay(expiryOf(frontMatter)?.[1] ?? '');
+  const hiddenReason = whyHidden(post);
+  const expiry = expiryOf(post);
   const categories = splitLabels(post, labelsOf(post, ...FIELD_KEYS.categories), 'categories');
   const title = textsOf(post, ...FIELD_KEYS.title)[0] ?? heading ?? name.replaceAll(/[-_]+/g, ' ');
   const listedUrls = ALIAS_KEYS.flatMap((key) => textsOf(post, key));
@@ -292,15 +296,13 @@ export function readPostMetadata(post: Post): PostMetadata {
     tags: splitLabels(post, labelsOf(post, ...FIELD_KEYS.tags), 'tags'),
     categories,
     aliases: oldUrls.aliases,
-    draft: hiddenReason !== undefined,
+    isHidden: hiddenReason !== undefined,
     droppedKeys: droppedKeysOf(post, date),
     warnings: [
       ...(hiddenReason === undefined
         ? oldUrls.warnings
-        : [{ message: MESSAGES.hidden, detail: hiddenReason }]),
-      ...(hiddenReason === undefined && expiryDay !== undefined
-        ? [{ message: MESSAGES.expires, detail: expiryDay }]
-        : []),
+        : [{ message: MESSAGES.hidden, detail: hiddenReason, makesDraft: true }]),
+      ...(expiry ? [{ message: MESSAGES.expires, detail: expiry, makesDraft: true }] : []),
       ...(hiddenReason === undefined && date !== undefined && date > today()
         ? [{ message: MESSAGES.futureDate, detail: date }]
         : []),

@@ -50,10 +50,9 @@ export function toReportEntries(
   warnings: readonly ImportWarning[],
   displayPathOf: (file: string) => string,
 ): ImportReportEntry[] {
-  return warnings.map(({ message, detail, line }) => ({
-    message,
-    ...(detail === undefined ? {} : { detail }),
-    location: `${displayPathOf(post.file)}:${line ?? lineOf(post, detail)}`,
+  return warnings.map(({ line, ...warning }) => ({
+    ...warning,
+    location: `${displayPathOf(post.file)}:${line ?? lineOf(post, warning.detail)}`,
   }));
 }
 
@@ -64,10 +63,7 @@ const formatLocation = ({ location, detail }: ImportReportEntry): string =>
   `    ${location}${detail === undefined ? '' : `  ${detail.replaceAll(/\s+/g, ' ').slice(0, 120)}`}`;
 
 /** Groups the entries by message, with a count and up to `maxLocations` locations for each. */
-export function formatReportEntries(
-  entries: readonly ImportReportEntry[],
-  maxLocations = Infinity,
-): string[] {
+function formatGroups(entries: readonly ImportReportEntry[], maxLocations: number): string[] {
   const entriesByMessage = Map.groupBy(entries, ({ message }) => message);
   return [...entriesByMessage].flatMap(([message, group]) => {
     const omittedCount = group.length - maxLocations;
@@ -78,6 +74,21 @@ export function formatReportEntries(
       ...(omittedCount > 1 ? [`    … and ${omittedCount.toLocaleString('en')} more`] : []),
     ];
   });
+}
+
+/** Lists the reasons for drafts first, and then everything else. */
+export function formatReportEntries(
+  entries: readonly ImportReportEntry[],
+  maxLocations = Infinity,
+): string[] {
+  const reasons = entries.filter(({ makesDraft }) => makesDraft);
+  const others = entries.filter(({ makesDraft }) => !makesDraft);
+  if (reasons.length === 0) return formatGroups(others, maxLocations);
+  return [
+    'Reasons for drafts (to publish an article, resolve its items and remove "draft: true"):',
+    ...formatGroups(reasons, maxLocations),
+    ...(others.length > 0 ? ['Other items:', ...formatGroups(others, maxLocations)] : []),
+  ];
 }
 
 /** Returns the text that is printed when an import finishes. */

@@ -18,6 +18,7 @@ test.each([
   ['a draft with unclosed YAML front matter', '---\ntitle: One\ndraft: true\n\nText.\n'],
   ['a draft with unclosed TOML front matter', '+++\ntitle = "One"\ndraft = true\n\nText.\n'],
   ['an expiry date in the past', post('expiryDate: 2021-01-01')],
+  ['an expiry date in the future', post('expiry-date: 2999-01-01')],
   ['a password', post('password: sesame')],
   ['an unlisted post', post('unlisted: true')],
   ['a page that is never built', post('build:\n  render: never')],
@@ -25,9 +26,7 @@ test.each([
 ])('a post is imported as a draft and reported: %s', (_, text) => {
   const { read, report, output } = importFixture({ 'posts/one.md': text });
   expect(read('one.md')).toContain('\ndraft: true\n');
-  expect(report).toContain(
-    'Imported as a draft because the original post is not public (1)\n    old/posts/one.md:',
-  );
+  expect(report).toMatch(/^Reasons for drafts.*\n.*\(1\)\n {4}old\/posts\/one\.md:/m);
   expect(output).toContain('Imported 1 article into content/articles (all in draft status).');
 });
 
@@ -62,6 +61,17 @@ test.each([
     { '_config.yml': 'defaults:\n  - scope: { path: _posts }\n    values: { published: false }\n' },
     '_posts/2020-01-01-one.md',
   ],
+  [
+    'Jekyll, where the longest path wins',
+    {
+      '_config.yml':
+        'defaults:\n  - { scope: { path: "*/in" }, values: { published: false } }\n  - { scope: { path: "" }, values: { published: true } }\n',
+    },
+    '_posts/in/2020-01-01-one.md',
+  ],
+  ['Hugo’s configuration', { 'hugo.toml': '[cascade]\ndraft = true\n' }, 'content/one.md'],
+  ['MkDocs', { 'mkdocs.yml': '', 'docs/in/.meta.yml': 'draft: true\n' }, 'docs/in/one.md'],
+  ['Pelican', { 'pelicanconf.py': "DEFAULT_METADATA = {'status': 'draft'}" }, 'content/one.md'],
 ] as const)('a draft setting for a whole folder applies to its posts in %s', (_, files, path) => {
   expect(importFixture({ ...files, [path]: post('layout: post') }).read('one.md')).toContain(
     'draft: true',

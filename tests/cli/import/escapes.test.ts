@@ -1,4 +1,5 @@
 // Tests that punctuation in the text of an image survives an import.
+import { readFileSync } from 'node:fs';
 import { markdownToMdast, type MdastNode } from 'satteri';
 import { expect, test } from 'vitest';
 import { walk } from '#authoring';
@@ -6,7 +7,7 @@ import { importedBodyOf } from '../support/import.ts';
 
 const imported = (text: string): string =>
   importedBodyOf(`---\ntitle: One\ndate: 2020-01-01\n---\n${text}\n`, 'posts/one.md', {
-    'posts/x.png': 'image',
+    'posts/x.png': readFileSync('public/picture.png'),
   });
 
 test.each([

@@ -146,28 +146,19 @@ test.each([
   '[Open it](../static/img/chart.svg#top)',
   '<div><a href="/img/chart.svg?v=1"><img src="/img/chart.svg" alt="A chart"></a></div>',
 ])('the link in %j leads to a PNG version', (text) => {
-  const { root, read, names, report, problems } = importFixture({
+  const { root, read, report, problems } = importFixture({
     'posts/one.md': post(text),
     'static/img/chart.svg': svgWith('<script>payload()</script>'),
   });
-  const page = pageOf(read(names.includes('one') ? 'one/index.md' : 'one.md'));
-  expect(page.querySelector('a')?.getAttribute('href')).toBe('/imported/one/chart.png');
-  expect(readdirSync(join(root, 'public/imported/one'))).toEqual(['chart.png']);
+  const page = pageOf(read('one/index.md'));
+  expect(page.querySelector('a')?.getAttribute('href')).toBe('chart.png');
+  expect(existsSync(join(root, 'public'))).toBe(false);
   expect(report).not.toContain('public');
   expect(problems).toEqual([]);
 });
 
-test('an SVG file that a draft links to is not published', () => {
-  const { root } = importFixture({
-    'posts/one.md': post('[Open it](/chart.svg)').replace('title:', 'draft: true\ntitle:'),
-    'static/chart.svg': svgWith(''),
-  });
-  expect(existsSync(join(root, 'public'))).toBe(false);
-});
-
 test.each([
   '[Open it](/missing.svg)',
-  '[Open it](/demo.html#top)',
   '<iframe src="/demo.xhtml"></iframe>',
   '<video src="/clip.svg"></video>',
   '![A chart](https://example.org/chart.svg?v=1)',

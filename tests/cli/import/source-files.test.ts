@@ -1,5 +1,5 @@
 // Tests which files an import reads or copies, and how it reads their settings.
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parseLenientYaml } from '../../../src/cli/import/read/front-matter.ts';
@@ -23,7 +23,7 @@ test.each(['', 'content/posts'])('importing "%s" finds posts named like project 
 test('a file is copied as an image only if it has an image extension', () => {
   const { root, read, report } = importFixture({
     'posts/one.md': post('![A](a.PNG) ![Notes](notes.txt) <img src="/settings" alt="B">'),
-    'posts/a.PNG': 'image',
+    'posts/a.PNG': readFileSync('public/picture.png'),
     'posts/notes.txt': 'text',
     settings: 'text',
   });

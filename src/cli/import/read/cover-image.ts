@@ -21,7 +21,7 @@ export const figureHtmlOf = (url: string, alt: unknown, captionHtml: string): st
 export function withCoverImage(
   text: string,
   frontMatter: PostFrontMatter,
-): { text: string; coverKey?: string; droppedDetails?: readonly string[] } {
+): { text: string; url?: string; coverKey?: string; droppedDetails?: readonly string[] } {
   for (const coverKey of COVER_KEYS) {
     const value = frontMatter[coverKey];
     const cover = isPlainObject(value) ? value : { src: value };
@@ -35,6 +35,7 @@ export function withCoverImage(
     const image = htmlToMarkdown(figureHtmlOf(url, cover['alt'], escapeHtml(cover['caption'])));
     return {
       text: text.replace(LEADING_HEADING, (heading) => `${heading}\n${image}\n\n`),
+      url,
       coverKey,
       droppedDetails,
     };

@@ -53,6 +53,7 @@ export function readGhostExport(text: string, file: string): FoundPosts {
   const lineOf = (title: string): number =>
     lines.findIndex((line) => line.includes(JSON.stringify(title).slice(1, -1))) + 1;
   const isPage = ({ type = 'post', page }: Row): boolean => type !== 'post' || Boolean(page);
+  const isPrivate = tables['settings']?.find(({ key }) => key === 'is_private')?.['value'];
   const postsAndPages = tables['posts'] ?? [];
   const skipped = postsAndPages.filter(isPage).map(({ title }) => {
     const detail = scalarToString(title);
@@ -71,6 +72,7 @@ export function readGhostExport(text: string, file: string): FoundPosts {
         tags: relatedRows(tables, post, ['tags', 'tag_id'])
           .map(({ name }) => scalarToString(name))
           .filter((name) => !name.startsWith('#')),
+        is_private: isPrivate,
         email_only: meta?.['email_only'],
       };
       const image = featureImageOf(post, meta);

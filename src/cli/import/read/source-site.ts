@@ -1,5 +1,6 @@
-import { existsSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { existsSync, globSync } from 'node:fs';
+import { basename, dirname, extname, join } from 'node:path';
+import picomatch from 'picomatch';
 import { relativePath } from '../paths.ts';
 import { scalarToString } from '../plain-text.ts';
 import type { SourceSite, PostFrontMatter, SiteGenerator } from '../types.ts';
@@ -52,33 +53,55 @@ function docusaurusSettings(text: string): Readonly<Record<string, unknown>> {
   return { ...parseVariableAssignments(otherOptions), docsRouteBasePath };
 }
 
-function settingsIn(file: string): Readonly<Record<string, unknown>> {
-  const text = readTextFile(file);
-  if (/\.ya?ml$/.test(file))
-    return parseLenientYaml(text.replaceAll(/!!?[\w/:.]+/g, '')).frontMatter;
-  if (file.endsWith('.toml')) return parseLenientToml(text).frontMatter;
-  if (basename(file).startsWith('docusaurus.')) return docusaurusSettings(text);
-  return file.endsWith('.json')
-    ? parseLenientYaml(text).frontMatter
-    : parseVariableAssignments(text);
+function parseSettings(file: string, text: string): ReturnType<typeof parseLenientYaml> {
+  if (/\.(?:ya?ml|json)$/.test(file)) return parseLenientYaml(text);
+  if (file.endsWith('.toml')) return parseLenientToml(text);
+  const parse = basename(file).startsWith('docusaurus.')
+    ? docusaurusSettings
+    : parseVariableAssignments;
+  return { frontMatter: parse(text), errorLines: [] };
+}
+
+/** Reads a configuration file without its comment lines. Pelican has a second file for publishing. */
+const readConfig = (file: string): string =>
+  [...new Set([file, file.replace(/pelicanconf\.py$/, 'publishconf.py')])]
+    .filter((each) => existsSync(each))
+    .map((each) => readTextFile(each).replaceAll(/^[ \t]*(?:#|\/\/).*/gm, ''))
+    .join('\n');
+
+/** Reads the files in which Hugo can keep single sections of its configuration. */
+function hugoSectionsIn(folder: string): PostFrontMatter {
+  const files = globSync('config/{_default,production}/{cascade,config,hugo,languages,module}.*', {
+    cwd: folder,
+  });
+  const sections = files.sort().map((file) => {
+    const { frontMatter } = parseSettings(file, readConfig(join(folder, file)));
+    const name = basename(file, extname(file));
+    return /^(?:config|hugo)$/.test(name) ? frontMatter : { [name]: frontMatter };
+  });
+  return Object.assign({}, ...sections) as PostFrontMatter;
 }
 
 function detectSiteIn(folder: string): SourceSite | undefined {
   for (const [generator, names] of CONFIG_FILES) {
     const file = names.map((name) => join(folder, name)).find(existsSync);
     if (file === undefined) continue;
-    const settings = settingsIn(file);
-    // Many tools use a "config.yaml". Hugo's can be recognised by its base URL setting.
+    const text = readConfig(file);
+    const { frontMatter, errorLines } = parseSettings(file, text);
+    const settings = { ...frontMatter, ...(generator === 'hugo' && hugoSectionsIn(folder)) };
+    const site = { folder, settings, config: { text, hasErrors: errorLines.length > 0 } };
+    // Many tools use a "config.yaml". Hugo's can be recognised by its settings.
     if (generator === 'hugo' && /config\.\w+$/.test(file)) {
       const keys = Object.keys(settings).join().toLowerCase();
       // Zola uses the same folder layout but builds different URLs.
-      if (keys.includes('base_url')) return { generator: 'unknown', folder, settings };
-      if (!keys.includes('baseurl')) continue;
+      if (keys.includes('base_url')) return { ...site, generator: 'unknown' };
+      if (!/baseurl|ignorefiles/.test(keys)) continue;
     }
     // Hexo uses the same configuration file name as Jekyll but a different posts folder.
     const isHexo =
-      generator === 'jekyll' && ('new_post_name' in settings || 'source_dir' in settings);
-    return { generator: isHexo ? 'hexo' : generator, folder, settings };
+      generator === 'jekyll' &&
+      ['new_post_name', 'source_dir', 'skip_render'].some((key) => key in settings);
+    return { ...site, generator: isHexo ? 'hexo' : generator };
   }
   return undefined;
 }
@@ -124,7 +147,7 @@ export function isInConfiguredSite(folder: string): boolean {
 }
 
 /** Returns the folders between the site root and a post, outermost first. */
-function foldersTo(file: string, { folder }: SourceSite): string[] {
+export function foldersTo(file: string, { folder }: SourceSite): string[] {
   const names = relativePath(folder, dirname(file)).split('/');
   return names.map((_, index) => join(folder, ...names.slice(0, index + 1)));
 }
@@ -151,21 +174,30 @@ function eleventyFolderData(folder: string): PostFrontMatter[] {
   ];
 }
 
+/** Reads the folder defaults of Material for MkDocs. */
+function mkdocsFolderData(folder: string): PostFrontMatter[] {
+  const file = join(folder, '.meta.yml');
+  return existsSync(file) ? [parseLenientYaml(readTextFile(file)).frontMatter] : [];
+}
+
 /** Returns the default front matter for a file from `defaults` in the Jekyll configuration. */
 function jekyllDefaults(file: string, { settings, folder }: SourceSite): PostFrontMatter[] {
   const path = relativePath(folder, file);
   // A file's type is the name of its collection folder, such as "posts" for `_posts`.
   const type = /(?:^|\/)_([^/]+)\//.exec(path)?.[1] ?? 'pages';
-  return [settings['defaults']]
+  const matches = [settings['defaults']]
     .flat()
     .filter(isPlainObject)
     .flatMap(({ scope, values }) => {
       const { path: scopePath, type: scopeType = type } = isPlainObject(scope) ? scope : {};
+      const start = scalarToString(scopePath);
       // Jekyll also accepts the singular, such as "post".
       const isOfType = [type, type.replace(/s$/, '')].includes(scalarToString(scopeType));
-      const applies = isOfType && path.startsWith(scalarToString(scopePath));
-      return applies && isPlainObject(values) ? [values] : [];
+      const applies = isOfType && picomatch.isMatch(path, `${start}*`, { bash: true });
+      return applies && isPlainObject(values) ? [{ start, values }] : [];
     });
+  // The longest path takes precedence.
+  return matches.sort((a, b) => a.start.length - b.start.length).map(({ values }) => values);
 }
 
 /** Finds the front matter defaults that a post inherits from its folders and may override. */
@@ -175,15 +207,24 @@ export class FrontMatterDefaults {
   of(file: string, sourceSite: SourceSite): PostFrontMatter {
     if (sourceSite.generator === 'jekyll')
       return Object.assign({}, ...jekyllDefaults(file, sourceSite)) as PostFrontMatter;
-    const readDefaults = { hugo: hugoCascade, eleventy: eleventyFolderData }[
-      sourceSite.generator as string
-    ];
+    const { status, DEFAULT_STATUS = status, cascade } = sourceSite.settings;
+    // `status` comes from Pelican's DEFAULT_METADATA.
+    if (sourceSite.generator === 'pelican') return { status: DEFAULT_STATUS };
+    const readDefaults = {
+      hugo: hugoCascade,
+      eleventy: eleventyFolderData,
+      mkdocs: mkdocsFolderData,
+    }[sourceSite.generator as string];
     if (!readDefaults) return {};
     const values = foldersTo(file, sourceSite).flatMap((folder) => {
       const folderDefaults = this.#defaultsByFolder.get(folder) ?? readDefaults(folder);
       this.#defaultsByFolder.set(folder, folderDefaults);
       return folderDefaults;
     });
-    return Object.assign({}, ...values) as PostFrontMatter;
+    return Object.assign(
+      {},
+      ...[cascade].flat().filter(isPlainObject),
+      ...values,
+    ) as PostFrontMatter;
   }
 }

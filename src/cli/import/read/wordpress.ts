@@ -166,23 +166,30 @@ function labels(item: Item, domain: string): { readonly name: string; readonly s
     }));
 }
 
+/** Returns the value of a custom field, or an empty string. */
+function customField(item: Item, key: string): string {
+  const fields = (item['wp:postmeta'] ?? []) as readonly Item[];
+  return textOf(fields.find((field) => textOf(field['wp:meta_key']) === key)?.['wp:meta_value']);
+}
+
 function warningsFor(item: Item, text: string): ImportWarning[] {
-  const mediaShortcode = /\[(?:gallery|playlist|audio|video)\b[^\]]*\]/.exec(text)?.[0];
+  const mediaShortcode = /\[(?:gallery|playlist|audio|video)(?: [^\]]*)?\]/.exec(
+    text.replace(MEDIA_SHORTCODE, ''),
+  )?.[0];
   const comments = ((item['wp:comment'] ?? []) as readonly Item[]).filter(
     (comment) => textOf(comment['wp:comment_approved']) === '1',
   );
-  const featuredImage = [(item['wp:postmeta'] ?? []) as Item | readonly Item[]]
-    .flat()
-    .find((meta) => textOf(meta['wp:meta_key']) === '_thumbnail_id');
+  const featuredImage = customField(item, '_thumbnail_id');
   return [
     {
       message:
-        'The post uses a WordPress shortcode for a gallery, playlist, audio or video; check that the media appears in the imported article',
+        'A gallery, playlist, audio or video was not imported; add it to the article manually',
       detail: mediaShortcode ?? '',
+      makesDraft: true,
     },
     {
       message: 'A featured image was not imported; add it to the article manually',
-      detail: featuredImage ? `attachment ${textOf(featuredImage['wp:meta_value'])}` : '',
+      detail: featuredImage && `attachment ${featuredImage}`,
     },
     { message: 'Reader comments were not imported', detail: `${comments.length || ''}` },
   ].filter(({ detail }) => detail !== '');
@@ -194,6 +201,7 @@ function postOf(item: Item, line: number, { file, sourceSite, authors }: Site): 
   const text = textOf(item['content:encoded']).replaceAll('\r\n', '\n');
   const title = htmlToPlainText(textOf(item['title']));
   const author = textOf(item['dc:creator']);
+  const expiry = Number(customField(item, '_expiration-date'));
   return {
     file,
     name: name || title,
@@ -209,6 +217,8 @@ function postOf(item: Item, line: number, { file, sourceSite, authors }: Site): 
       url: link,
       status: textOf(item['wp:status']),
       password: textOf(item['wp:post_password']),
+      // The PublishPress Future plugin stores this date in seconds.
+      expires: expiry > 0 ? new Date(expiry * 1000).toJSON() : '',
     },
     text: htmlToMarkdown(asHtml(text), isClassic(text)),
     source: { text, line },

@@ -6,11 +6,8 @@ import { parseHtmlAttributes, escapeLabel } from '#authoring';
 import { splitPostFrontMatter } from '../read/front-matter.ts';
 import type { ConversionResult, ImportWarning } from '../types.ts';
 import { readIncludedText } from '../read/text-file.ts';
+import { hiddenTextWarnings } from './hidden-text.ts';
 
-/** Matches a private comment: `%% … %%`. */
-const AUTHORS_COMMENT = /(?<![\p{L}\p{N}%])%%(?:[^%\n]+|\s[\s\S]*?)%%/gu;
-/** Matches the start of a loop variable in a Windows batch file, such as `%%i` or `%%~ni`. */
-const BATCH_VARIABLE = /^%%(?:~[a-z]|[a-z](?![\p{L}\p{N}'’]))/iu;
 /** Matches `[[Page#Heading|text]]` and `![[embeds]]`, but not shell tests like `[[ -f x ]]`. */
 const LINK =
   /(!?)\[\[(?![\s_]|\d+\]\])([^\][|#\n]*?)(?:#([^\][|\n]+?))?(?:\\?\|([^\][\n]*))?\]\](?![([])/g;
@@ -43,27 +40,14 @@ function convertWikiLink(
   return `[${linkText}](<${page}${isFile ? '' : '.md'}${anchor}>)`;
 }
 
-/** Replaces each private comment. The text between two batch variables is not a comment. */
-export function replaceAuthorComments(text: string, replace: (comment: string) => string): string {
-  const isVariableAt = (index: number): boolean =>
-    BATCH_VARIABLE.test(text.slice(index, index + 4));
-  return text.replace(AUTHORS_COMMENT, (match, at: number) =>
-    isVariableAt(at) && isVariableAt(at + match.length - 2) ? match : replace(match),
-  );
-}
-
 /** Converts the syntax of wikis and note-taking apps, such as Obsidian, to Markdown. */
-export function convertWikiSyntax(text: string): ConversionResult {
-  const message = 'A private author comment was removed';
-  const publicText = replaceAuthorComments(text, () => '');
-  const warnings: ImportWarning[] = publicText === text ? [] : [{ message, detail: '%%' }];
-  const changed = publicText
+export function convertWikiSyntax(text: string): string {
+  return text
     .replace(LINK, convertWikiLink)
     .replace(IMAGE_SIZE_SUFFIX, '$1')
     .replace(HIGHLIGHT, '<mark>$1</mark>')
     .replace(BLOCK_ID, '<span id="$1"></span>')
     .replace(COLLAPSIBLE_CALLOUT, '$1');
-  return { text: changed, warnings };
 }
 
 /** Matches `^[text]`, which may contain a link, but not a caret that is followed by a link. */
@@ -118,9 +102,11 @@ function readIncludedFile(
 /** Replaces each Microsoft Learn `[!INCLUDE]` with the Markdown of its file. */
 export function includeMarkdownFiles(text: string, file: string): ConversionResult {
   const warnings: ImportWarning[] = [];
-  const changed = text.replace(INCLUDE, (_whole, path: string) =>
-    splitPostFrontMatter(readIncludedFile(path, file, warnings) ?? '').body.trim(),
-  );
+  const changed = text.replace(INCLUDE, (_whole, path: string) => {
+    const { body } = splitPostFrontMatter(readIncludedFile(path, file, warnings) ?? '');
+    warnings.push(...hiddenTextWarnings(body));
+    return body.trim();
+  });
   return { text: changed, warnings };
 }
 
@@ -130,6 +116,10 @@ export function convertMicrosoftLearnSyntax(text: string, file: string): Convers
   const includeCode = (indent: string, language = '', path = '', range = ''): string => {
     const source = readIncludedFile(path, file, warnings);
     if (source === undefined) return '';
+    if (range === '' && /[?#]/.test(path)) {
+      const message = 'The article shows a whole code file, but the old site showed only a part';
+      warnings.push({ message, detail: path, makesDraft: true });
+    }
     const lines = ['```' + language, ...linesOf(source, range).split('\n'), '```'];
     return lines.map((line) => indent + line).join('\n');
   };
@@ -149,7 +139,7 @@ export function convertMicrosoftLearnSyntax(text: string, file: string): Convers
       return includeCode(
         indent,
         attributes.get('language'),
-        attributes.get('source'),
+        [attributes.get('source'), attributes.get('id')].filter(Boolean).join('#'),
         attributes.get('range'),
       );
     })
@@ -160,9 +150,8 @@ export function convertMicrosoftLearnSyntax(text: string, file: string): Convers
 }
 
 /** Matches table of contents placeholders, such as kramdown's. The site generates its own. */
-const TOC_PLACEHOLDER =
+export const TOC_PLACEHOLDER =
   /^[ \t]*(?:[*+-]|\d+\.)[ \t].*\n[ \t]*\{:[ \t]*toc[^}\n]*\}[ \t]*$|^\[TOC\][ \t]*$|^\[\[_TOC_\]\][ \t]*$/gim;
-const COMMENT = /\{::comment\}[\s\S]*?\{:\/(?:comment)?\}/g;
 /** Matches a heading with a custom anchor, `## Title {#anchor}`, which may be on the next line. */
 const HEADING =
   /^([ \t>]*#{1,6}[ \t]+)(.*?)[ \t#]*(?:\n[ \t]*)?\{:?[ \t]*#([\w:.-]+)[^}\n]*\}[ \t]*$/gm;
@@ -208,7 +197,6 @@ export function replaceEmojiShortcodes(text: string, replace: (emoji: string) =>
 export function convertAttributeListsAndShortcodes(text: string): string {
   const plain = text
     .replace(TOC_PLACEHOLDER, '')
-    .replace(COMMENT, '')
     .replace(HEADING, (_whole, prefix: string, title: string, anchor: string) => {
       // Keep a custom anchor so that external links to it still work.
       return anchor === slug(title)

@@ -4,6 +4,7 @@ import { maskCode, parseHtmlAttributes, transformOutsideCodeFences } from '#auth
 import type { ConversionResult, Post, ImportWarning } from '../types.ts';
 import { splitPostFrontMatter } from '../read/front-matter.ts';
 import { readIncludedText } from '../read/text-file.ts';
+import { hiddenTextWarnings } from './hidden-text.ts';
 
 const IMPORT_OR_EXPORT =
   /^(?:import\s+(?:([\w*{][^\n]*?)\s+from\s+)?['"]([^'"\n]+)['"];?|export\s+(?:const|default|function)[^\n]*)[ \t]*$/gm;
@@ -67,7 +68,10 @@ function convertPartial(file: string): ConversionResult {
   const { body } = splitPostFrontMatter(readIncludedText(file, fileWarnings) ?? '');
   const masked = maskCode(dedentComponents(body), true);
   const { text, warnings } = convertMdxComponents(masked.text, file);
-  return { text: masked.restore(text).trim(), warnings: [...fileWarnings, ...warnings] };
+  return {
+    text: masked.restore(text).trim(),
+    warnings: [...fileWarnings, ...hiddenTextWarnings(body), ...warnings],
+  };
 }
 
 /**
@@ -135,6 +139,7 @@ export function convertMdxComponents(text: string, file: string): ConversionResu
   const warnings = [...unsupportedNames].map((name): ImportWarning => ({
     message,
     detail: `<${name}>`,
+    makesDraft: true,
   }));
   return { text: changed, warnings: [...warnings, ...partialWarnings] };
 }

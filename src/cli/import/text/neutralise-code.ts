@@ -33,7 +33,7 @@ const MODULE_STATEMENT = /(?<=^|[>\n][ \t]*\n)(?:import|export)[ \t].*/g;
 
 const characterReferenceOf = (character: string): string => `&#${character.codePointAt(0)};`;
 
-function fenced(code: string, language = ''): string {
+export function fenced(code: string, language = ''): string {
   const longest = (code.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 2);
   const fence = '`'.repeat(longest + 1);
   return `${fence}${language}\n${code}\n${fence}`;
@@ -131,9 +131,13 @@ function neutraliseNode(
 }
 
 /** Makes an article's body safe as Markdown and as MDX. Call it after every other change. */
-export function neutraliseCode(body: string): ConversionResult {
+export function neutraliseCode(body: string, wasMdx = false): ConversionResult {
   const warnings: ImportWarning[] = [];
-  const report: Report = (kind, detail) => warnings.push({ message: MESSAGES[kind], detail });
+  const report: Report = (kind, detail) => {
+    // Readers would see code in place of its result.
+    const makesDraft = kind === 'element' || (kind === 'mdx' && wasMdx);
+    warnings.push({ message: MESSAGES[kind], detail, makesDraft });
+  };
   const tree = markdownToMdast(body, { features: { frontmatter: false } });
   const text = rewriteNodes<MdastNode>(body, tree, (node, childrenSource, source) => {
     const indent = (lines: string): string =>
@@ -142,6 +146,6 @@ export function neutraliseCode(body: string): ConversionResult {
   });
   // Markdown, MDX and HTML disagree in many corner cases, so their parsers check the result.
   return canRun(text)
-    ? { text: fenced(body), warnings: [{ message: MESSAGES.post }] }
+    ? { text: fenced(body), warnings: [{ message: MESSAGES.post, makesDraft: true }] }
     : { text, warnings };
 }

@@ -1,4 +1,5 @@
 import {
+  maskCode,
   parseHtmlAttributes,
   rewriteNodes,
   walk,
@@ -65,6 +66,7 @@ function rewriteHtmlUrls(
         at: number,
         source: string,
       ) => {
+        if (source.lastIndexOf('<!--', at) > source.lastIndexOf('-->', at)) return match;
         const kind = name.toLowerCase() === 'a' ? 'link' : 'image';
         const newUrl = replacementFor(
           kind,
@@ -77,6 +79,15 @@ function rewriteHtmlUrls(
     );
 }
 
+/** Removes `<a>` tags that have no URL or anchor name, because they would still look like links. */
+function unwrapEmptyLinks(markdown: string): string {
+  if (!/<a[\s>]/i.test(markdown)) return markdown;
+  const { text, restore } = maskCode(markdown, false);
+  return restore(
+    text.replaceAll(/<a(?![^>]*\s(?:href|id|name)=)(?:\s[^>]*)?>([\s\S]*?)<\/a>/gi, '$1'),
+  );
+}
+
 /** Rewrites the URLs of images and links and leaves the rest of the text unchanged. */
 export function rewriteLinksAndImages(text: string, rewriteUrl: UrlRewriter): string {
   const tree = markdownToMdast(text);
@@ -86,7 +97,7 @@ export function rewriteLinksAndImages(text: string, rewriteUrl: UrlRewriter): st
       .filter((node) => node.type === 'definition')
       .map((definition) => [definition.identifier.toLowerCase(), definition] as const),
   );
-  return rewriteNodes<MdastNode>(text, tree, (node, content) => {
+  const rewritten = rewriteNodes<MdastNode>(text, tree, (node, content) => {
     // Reference-style links are inlined, so their definitions can be removed.
     if (node.type === 'definition') return '';
     const { line = 1, column = 1 } = node.position?.start ?? {};
@@ -121,4 +132,5 @@ export function rewriteLinksAndImages(text: string, rewriteUrl: UrlRewriter): st
     if (newUrl === undefined && target === node) return undefined;
     return `${isImage ? '!' : ''}[${label}](${formatUrl(newUrl ?? url)}${formatTitle(title)})`;
   });
+  return unwrapEmptyLinks(rewritten);
 }

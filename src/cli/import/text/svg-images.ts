@@ -26,3 +26,7 @@ export function rasteriseSvg(file: string): Uint8Array | undefined {
   });
   return status === 0 ? stdout : undefined;
 }
+
+/** True if the image has HTML labels or links to pictures, which the PNG version lacks. */
+export const losesDetailAsPng = (file: string): boolean =>
+  /<foreignObject\b|<image\b[^>]*href=["'](?!data:)/.test(readFileSync(file, 'utf8'));

@@ -122,6 +122,8 @@ function markdownForTag(name: string, args: string, isHexo: boolean): string | u
       return label === undefined ? undefined : `\n\n**${label}**\n\n`;
     case 'tabs':
     case 'tabpane':
+    case 'toc':
+    case 'rawhtml':
       return '';
     case 'details':
     case 'expand':
@@ -275,10 +277,6 @@ export function convertTemplateTags(
     return markdown ?? '';
   };
   const withValues = normaliseZolaShortcodes(convertHexoQuotations(text))
-    .replace(
-      /\{%-?\s*comment\s*-?%\}[\s\S]*?\{%-?\s*endcomment\s*-?%\}|\{\{\/\*[\s\S]*?\*\/\}\}/g,
-      '',
-    )
     .replace(/\{\{\s*(?:site|page)\.(?:baseurl|url)[^}]*\}\}/g, '')
     .replace(/\{\{-?\s*["']([^"']+)["']\s*\|\s*(?:relative_url|absolute_url|url)\s*-?\}\}/g, '$1')
     .replace(/\{\{\s*(page|site)\.(\w+)\s*\}\}/g, (match, scope: string, key: string) => {
@@ -291,6 +289,7 @@ export function convertTemplateTags(
   const warnings = [...messagesByMarkup].map(([detail, message]): ImportWarning => ({
     message,
     detail,
+    makesDraft: true,
   }));
   return { text: changed, warnings };
 }

@@ -23,7 +23,9 @@ export function escapeUnknownTags(markdown: string): ConversionResult {
     (tag, _element, slash: string, name: string | undefined, attributes: string, at: number) => {
       const isHtml = htmlRanges.some(([from, to]) => from <= at && at < to);
       if (name === undefined || !isHtml || !isUnknownTag(name, attributes, text)) return tag;
-      if (slash === '') warnings.push({ message: MESSAGE, detail: restore(tag) });
+      // Unlike a placeholder, a component has attributes or a closing tag.
+      const makesDraft = /=|\/$/.test(attributes) || text.includes(`</${name}>`);
+      if (slash === '') warnings.push({ message: MESSAGE, detail: restore(tag), makesDraft });
       return `&lt;${tag.slice(1, -1)}&gt;`;
     },
   );
