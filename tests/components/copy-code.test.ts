@@ -28,6 +28,16 @@ test('the copy button copies a block that has prompts without them', () => {
   expect(writeText).toHaveBeenCalledWith('npm start');
 });
 
+test('the copy button gives ordinary spaces and hyphens, and keeps the joiner in an emoji', () => {
+  const writeText = vi.fn<Clipboard['writeText']>(() => Promise.resolve());
+  vi.stubGlobal('navigator', { clipboard: { writeText } });
+  const typed = '\uFEFFpcs\u00A0node\u202Fstand\u00ADby \u200B-\u2011all # 👩\u200D💻';
+  document.querySelector('code')?.replaceChildren(typed);
+  addCopyButtons(document);
+  button()?.click();
+  expect(writeText).toHaveBeenCalledWith('pcs node standby --all # 👩\u200D💻');
+});
+
 test('the copy button announces when the browser blocks clipboard access', async () => {
   vi.stubGlobal('navigator', {
     clipboard: { writeText: () => Promise.reject(new Error('denied')) },

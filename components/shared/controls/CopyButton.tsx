@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { copyText } from '../../browser/clipboard.ts';
+import { copyText, withOrdinarySpaces } from '../../browser/clipboard.ts';
 
 const CONFIRMATION_MS = 3_000;
 
@@ -18,7 +18,7 @@ export function TextToCopy({ text }: { readonly text: string }): VNode {
       readOnly
       rows={3}
       aria-label="Text to copy"
-      value={text}
+      value={withOrdinarySpaces(text)}
       onFocus={({ currentTarget }) => currentTarget.select()}
     />
   );
