@@ -180,6 +180,20 @@ test('a quiz is marked and announced at once, and offers the run of a figure tha
   expect(find('[role="status"]').textContent).not.toContain('The reason.');
 });
 
+test.each([
+  ['see it', '24 s', 'Your guess'],
+  ['24 s', 'see it', 'Correct guess'],
+])('the first guess, “%s”, stands after the reader selects “%s”', async (first, second, label) => {
+  await openArticle();
+  await click(inlineButton(first));
+  await click(inlineButton(second));
+  expect(inlineButton(first).dataset['verdict']).toBe(label);
+  expect([first, second].map((name) => inlineButton(name).getAttribute('aria-pressed'))).toEqual([
+    'true',
+    'false',
+  ]);
+});
+
 const NAMED_STATE = '#run=scc-two-nodes@1;at=75000;do=60201:power-off+NODE1';
 
 function scrollToState(state: string | null): Promise<void> {

@@ -8,6 +8,9 @@ const answersOf = (question: Element): readonly HTMLElement[] => [
   ...question.querySelectorAll<HTMLElement>('.guess'),
 ];
 
+const firstGuessOf = (question: Element): HTMLElement | null =>
+  question.querySelector('.guess[aria-pressed="true"]');
+
 /** Labels the reader's guess and the correct answer. Returns true if they are the same. */
 function markAnswers(question: HTMLElement, guess: HTMLElement): boolean {
   const answers = answersOf(question);
@@ -15,17 +18,18 @@ function markAnswers(question: HTMLElement, guess: HTMLElement): boolean {
   for (const button of answers) {
     const isGuess = button === guess;
     const isCorrect = button === correctAnswer;
-    button.ariaPressed = String(isGuess);
+    button.setAttribute('aria-pressed', String(isGuess));
     button.toggleAttribute('data-correct', isCorrect);
     if (isGuess) button.dataset['verdict'] = isCorrect ? 'Correct guess' : 'Your guess';
     else if (isCorrect) button.dataset['verdict'] = 'Correct answer';
-    else delete button.dataset['verdict'];
   }
   return guess === correctAnswer;
 }
 
-/** Marks a guess, and shows and announces the verdict with its explanation. */
-export function markQuiz(question: HTMLElement, guess: HTMLElement): void {
+/** Shows and announces the verdict with its explanation. Only the first guess counts. */
+export function markQuiz(question: HTMLElement, selected: HTMLElement): void {
+  const guess = firstGuessOf(question) ?? selected;
+  const reminder = guess === selected ? '' : 'Only your first guess counts. ';
   const verdict = markAnswers(question, guess)
     ? 'You were right:'
     : `You guessed “${textOf(guess)}”. Answer:`;
@@ -35,7 +39,7 @@ export function markQuiz(question: HTMLElement, guess: HTMLElement): void {
   part('.question-link')?.removeAttribute('hidden');
   part('details')?.toggleAttribute('open', true);
   part('[aria-live]')?.replaceChildren(
-    `${verdict} ${textOf(part('.quiz-result > b'))} ${textOf(part('.quiz-reason'))}`,
+    `${reminder}${verdict} ${textOf(part('.quiz-result > b'))} ${textOf(part('.quiz-reason'))}`,
   );
 }
 
@@ -52,10 +56,8 @@ export function offerQuizRun(question: HTMLElement, { dataset }: HTMLElement): v
 /** If a button plays a question's run, passes the reader's guess to the simulation, for its timeline. */
 export function pinGuess(simulation: SimulationStore, button: HTMLElement): void {
   const question = button.closest<HTMLElement>('[data-downtimes]');
-  const guess = button.matches('.quiz-run')
-    ? question?.querySelector<HTMLElement>('[aria-pressed="true"]')
-    : button;
-  if (!question || !guess?.matches('.guess')) return simulation.clearGuess();
+  if (!question || !button.matches('.guess, .quiz-run')) return simulation.clearGuess();
+  const guess = firstGuessOf(question) ?? button;
   const downtime = question.dataset['downtimes']?.split(',')[answersOf(question).indexOf(guess)];
   simulation.pinGuess(textOf(guess), downtime ? Number(downtime) : undefined);
 }

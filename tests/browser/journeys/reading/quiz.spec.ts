@@ -52,6 +52,16 @@ test('Beside a quiz, the player asks no question, and one click still starts a f
   await expect(player.root.locator('.status .cost')).toHaveCount(2);
 });
 
+test('A wrong guess stands after the reader selects the correct answer @desktop', async ({
+  page,
+}) => {
+  const { question } = await answerFirstQuiz(page, WRONG_ANSWER);
+  await question.locator('[data-correct]').press('Enter');
+  await expect(question.locator('[aria-live]')).toContainText('first guess');
+  await expect(question.locator('.quiz-verdict')).toContainText(WRONG_ANSWER);
+  await expect(question.getByRole('button', { pressed: true })).toHaveText(WRONG_ANSWER);
+});
+
 test('The verdict stays after Reset @desktop', async ({ page }) => {
   const { player, question } = await answerFirstQuiz(page, WRONG_ANSWER);
   await player.button('Reset').press('Enter');
@@ -108,6 +118,7 @@ test('A guess is marked on the timeline of its quiz’s run, but not of an inlin
   const player = new PlayerDriver(page, 'one-server');
   const pin = player.root.locator('.time-line').getByText(/4.hours/);
   await page.locator('.predict .guess:visible').first().press('Enter');
+  await page.locator('.predict .guess:visible').nth(1).press('Enter');
   await page.locator('.quiz-run').press('Enter');
   await expect(pin).toBeVisible();
   await player.leaveSheet();
