@@ -47,6 +47,24 @@ test.each([
   expect(container.querySelectorAll('[data-power="false"]')).toHaveLength(count);
 });
 
+test.each([
+  [{ name: 'EXMBX', roles: 'active', path: 'E' }, false],
+  [{ name: 'NODE1', roles: 'active', path: 'E' }, true],
+  [{ name: 'EXMBX', roles: 'active' }, true],
+])('with the answers %j, Copy is disabled: %s', (answers, isDisabled) => {
+  const { container } = render(
+    <InstallWizard
+      referenceScenario={loadScenario('set-up')}
+      wizardState={{ page: 3, refused: [], answers: { address: '10.0.0.50', ...answers } }}
+      error=""
+      navigate={() => undefined}
+      goLive={() => undefined}
+    />,
+  );
+  const buttons = [...container.querySelectorAll<HTMLButtonElement>('.commands button')];
+  expect(buttons.map(({ disabled }) => disabled)).toEqual([isDisabled, isDisabled, isDisabled]);
+});
+
 test('a rejection distinguishes between options that have the same label', () => {
   const answers = { ...INITIAL_WIZARD_STATE.answers, networks: '2', public: 'client' };
   const { container } = render(

@@ -141,14 +141,33 @@ function QuestionField({
   );
 }
 
-function EquivalentCommands({ commands }: { readonly commands: readonly string[] }): VNode | null {
-  const text = commands.join('\n');
-  if (text === '') return null;
+/** The commands for a step. They cannot be copied until the step's answers are complete and valid. */
+function EquivalentCommands({
+  step: { id },
+  wizardState,
+}: Pick<WizardPageProps, 'step' | 'wizardState'>): VNode | null {
+  const answers = id === 'review' ? configurationOf(wizardState) : wizardState.answers;
+  const blocks = installCommandsFor(id, answers);
+  if (blocks.length === 0) return null;
+  const canCopy = isPageComplete(wizardState);
   return (
     <details class="commands">
       <summary>Equivalent commands</summary>
-      <pre>{text}</pre>
-      <CopyButton label="Copy" text={() => text} />
+      {!canCopy && (
+        <p>To copy these commands, answer each question above and correct any errors.</p>
+      )}
+      <ol>
+        {blocks.map(({ shell, instruction, commands }) => (
+          <li key={instruction}>
+            {instruction}
+            <div role="group" aria-label={`${shell}: ${instruction}`}>
+              <b>{shell}</b>
+              <CopyButton label="Copy" text={canCopy ? () => commands.join('\n') : null} />
+              <pre>{commands.join('\n')}</pre>
+            </div>
+          </li>
+        ))}
+      </ol>
     </details>
   );
 }
@@ -244,12 +263,7 @@ export function WizardPage({ step, ...props }: WizardPageProps): VNode {
             {...props}
           />
         ))}
-        <EquivalentCommands
-          commands={installCommandsFor(
-            step.id,
-            isReviewStep ? configurationOf(wizardState) : wizardState.answers,
-          )}
-        />
+        <EquivalentCommands step={step} wizardState={wizardState} />
         <p class="on-2008">
           <b>On Windows Server 2008:</b> {step.windows2008Note}
         </p>

@@ -1,27 +1,46 @@
 import { DOCUMENTED_CONFIGURATION, type InstallConfiguration } from './configuration.ts';
 import { mailboxGroupDisks, databaseDependencyDisks } from './cluster.ts';
-import { TAKEN_IP_ADDRESSES } from './validation.ts';
+import { ipAddressError, networkNameError, TAKEN_IP_ADDRESSES } from './validation.ts';
 import type { StepId } from './questions.ts';
+
+/** Commands that can be pasted into one shell together. */
+export interface CommandBlock {
+  readonly shell: 'Command Prompt' | 'Exchange Management Shell';
+  /** The instruction that comes before the commands. */
+  readonly instruction: string;
+  readonly commands: readonly string[];
+}
+
+type Answers = Partial<InstallConfiguration>;
 
 /** The numeric network roles that `cluster.exe` uses (Failover Cluster API: Role). */
 const ROLES = { unused: 0, internal: 1, client: 2, mixed: 3 } as const;
 
-function networkCommands({ networks }: Partial<InstallConfiguration>): readonly string[] {
-  return networks === undefined || networks === '1'
-    ? []
-    : [
-        'rem On NODE2, run the same command with the address 192.168.0.2',
-        'netsh interface ip set address name="Private" source=static addr=192.168.0.1 mask=255.255.255.0',
-      ];
+const inCommandPrompt = (instruction: string, ...commands: string[]): CommandBlock => ({
+  shell: 'Command Prompt',
+  instruction,
+  commands,
+});
+
+function networkCommands({ networks }: Answers): readonly CommandBlock[] {
+  if (networks === undefined || networks === '1') return [];
+  return [1, 2].map((node) =>
+    inCommandPrompt(
+      `On NODE${node}, set the address of the private network adapter.`,
+      `netsh interface ip set address name="Private" source=static addr=192.168.0.${node} mask=255.255.255.0`,
+    ),
+  );
 }
 
-function diskCommands({ quorum }: Partial<InstallConfiguration>): readonly string[] {
-  return [
-    'rem First use diskpart to partition each disk and assign its drive letter',
-    ...(quorum === 'shared' ? [] : ['format Q: /FS:NTFS /V:Quorum']),
-    'format L: /FS:NTFS /V:Logs',
-    'format E: /FS:NTFS /V:Databases',
-  ];
+/** Each disk has its own block, because `format` would read the next line as its confirmation. */
+function diskCommands({ quorum }: Answers): readonly CommandBlock[] {
+  const labels = { ...(quorum !== 'shared' && { Q: 'Quorum' }), L: 'Logs', E: 'Databases' };
+  return Object.entries(labels).map(([drive, label]) =>
+    inCommandPrompt(
+      `After you create partition ${drive}: with diskpart, format it. This erases all data on ${drive}:.`,
+      `format ${drive}: /FS:NTFS /V:${label}`,
+    ),
+  );
 }
 
 function clusterCommands({
@@ -29,52 +48,76 @@ function clusterCommands({
   quorum,
   networks,
   public: publicRole = 'mixed',
-}: Partial<InstallConfiguration>): readonly string[] {
-  const serviceAccount = password === undefined ? '…' : 'COMPANY\\cluster';
+}: Answers): readonly CommandBlock[] {
+  const serviceAccount = password === undefined ? 'ACCOUNT' : 'COMPANY\\cluster';
   const quorumDisk = quorum === 'shared' ? 'E' : 'Q';
   const privateRole = networks === 'unused' ? ROLES.unused : ROLES.internal;
+  const passwordNote = 'Replace PASSWORD with the service account’s password.';
   return [
-    `cluster CLUSTER1 /create /ipaddress:${TAKEN_IP_ADDRESSES.CLUSTER1} /user:${serviceAccount} /password:… /node:NODE1`,
-    'cluster CLUSTER1 /addnodes:NODE2 /password:…',
-    `cluster CLUSTER1 /quorum:"Disk ${quorumDisk}:" /path:${quorumDisk}:\\MSCS\\`,
-    `cluster network "Public" /prop Role=${ROLES[publicRole]}`,
-    ...(networks === '1' ? [] : [`cluster network "Private" /prop Role=${privateRole}`]),
+    inCommandPrompt(
+      `Create the cluster. ${passwordNote}`,
+      `cluster CLUSTER1 /create /ipaddress:${TAKEN_IP_ADDRESSES.CLUSTER1} /user:${serviceAccount} /password:PASSWORD /node:NODE1`,
+    ),
+    inCommandPrompt(
+      `When the cluster is running, power on NODE2 and add it. ${passwordNote}`,
+      'cluster CLUSTER1 /addnodes:NODE2 /password:PASSWORD',
+    ),
+    inCommandPrompt(
+      'Set the quorum disk and the role of each network.',
+      `cluster CLUSTER1 /quorum:"Disk ${quorumDisk}:" /path:${quorumDisk}:\\MSCS\\`,
+      `cluster network "Public" /prop Role=${ROLES[publicRole]}`,
+      ...(networks === '1' ? [] : [`cluster network "Private" /prop Role=${privateRole}`]),
+    ),
   ];
 }
 
-const INSTALL_MAILBOX_ROLE = 'Setup.com /mode:Install /roles:Mailbox';
+const INSTALL_MAILBOX_ROLE = inCommandPrompt(
+  'From the Exchange installation media, install the Mailbox role.',
+  'Setup.com /mode:Install /roles:Mailbox',
+);
 
-function mailboxServerCommands({
-  name = '…',
-  address = '…',
-  path = '…',
-}: Partial<Record<string, string>>): readonly string[] {
-  const dataPath = path === '…' ? '…' : `${path}:\\${name}`;
+function mailboxServerCommands(answers: Answers): readonly CommandBlock[] {
+  const name = networkNameError(answers.name ?? '') ? 'NAME' : answers.name;
+  const address = ipAddressError(answers.address ?? '') ? 'ADDRESS' : answers.address;
   return [
     INSTALL_MAILBOX_ROLE,
-    `Setup.com /NewCms /CMSName:${name} /CMSIPAddress:${address} /CMSSharedStorage /CMSDataPath:${dataPath}`,
-    'rem After you add the disk dependencies, use the Exchange Management Shell to move the transaction logs',
-    `Move-StorageGroupPath "${name}\\First Storage Group" -LogFolderPath L:\\${name} -SystemFolderPath L:\\${name}`,
+    inCommandPrompt(
+      'If Setup succeeded, change to Exchange’s Bin folder and create the clustered mailbox server.',
+      `Setup.com /NewCms /CMSName:${name} /CMSIPAddress:${address} /CMSSharedStorage /CMSDataPath:${answers.path ?? 'DRIVE'}:\\${name}`,
+    ),
+    {
+      shell: 'Exchange Management Shell',
+      instruction:
+        'After you add the disk dependencies, move the transaction logs. The database is dismounted during the move.',
+      commands: [
+        `Move-StorageGroupPath "${name}\\First Storage Group" -LogFolderPath L:\\${name} -SystemFolderPath L:\\${name}`,
+      ],
+    },
   ];
 }
 
-function reviewStepCommands(partial: Partial<InstallConfiguration>): readonly string[] {
+function reviewStepCommands(partial: Answers): readonly CommandBlock[] {
   const answers = { ...DOCUMENTED_CONFIGURATION, disks: 'left' as const, ...partial };
   const groupDisks = mailboxGroupDisks(answers);
-  if (groupDisks.length === 0) return ['cluster group', 'cluster res'];
+  if (groupDisks.length === 0)
+    return [inCommandPrompt('List the groups and resources.', 'cluster group', 'cluster res')];
   const { name } = answers;
-  const databaseCommand = `cluster res "First Storage Group/Mailbox Database (${name})"`;
+  const database = `cluster res "First Storage Group/Mailbox Database (${name})"`;
   return [
-    `${databaseCommand} /offline`,
-    ...groupDisks.map((disk) => `cluster res "Disk ${disk}:" /moveto:"${name}"`),
-    ...databaseDependencyDisks(answers).map((disk) => `${databaseCommand} /adddep:"Disk ${disk}:"`),
-    `${databaseCommand} /online`,
-  ];
+    inCommandPrompt('Take the database offline. Users lose access to it.', `${database} /offline`),
+    inCommandPrompt(
+      'Move the disks to the mailbox server’s group.',
+      ...groupDisks.map((disk) => `cluster res "Disk ${disk}:" /moveto:"${name}"`),
+    ),
+    inCommandPrompt(
+      'Add the dependencies.',
+      ...databaseDependencyDisks(answers).map((disk) => `${database} /adddep:"Disk ${disk}:"`),
+    ),
+    inCommandPrompt('Bring the database online.', `${database} /online`),
+  ].filter(({ commands }) => commands.length > 0);
 }
 
-const COMMANDS: Readonly<
-  Record<StepId, (answers: Partial<InstallConfiguration>) => readonly string[]>
-> = {
+const COMMANDS: Readonly<Record<StepId, (answers: Answers) => readonly CommandBlock[]>> = {
   networks: networkCommands,
   disks: diskCommands,
   cluster: clusterCommands,
@@ -83,10 +126,7 @@ const COMMANDS: Readonly<
   review: reviewStepCommands,
 };
 
-/** Returns the commands equivalent to a step. Missing values appear as `…`. */
-export function installCommandsFor(
-  step: StepId,
-  answers: Partial<InstallConfiguration>,
-): readonly string[] {
+/** Returns the commands equivalent to a step. A missing or invalid value is a placeholder in capitals. */
+export function installCommandsFor(step: StepId, answers: Answers): readonly CommandBlock[] {
   return COMMANDS[step](answers);
 }

@@ -28,6 +28,9 @@ import {
 } from '#widgets/installation/index.ts';
 import { BASE_SCENARIOS, allValidConfigurations } from './support/clusters.ts';
 
+const commandsFor = (...step: Parameters<typeof installCommandsFor>): string[] =>
+  installCommandsFor(...step).flatMap(({ commands }) => commands);
+
 /** Selects the option on the current page that has the given detail text. */
 function answer(wizard: WizardState, detail: string): WizardState {
   for (const question of currentStepOf(wizard)?.questions ?? [])
@@ -115,7 +118,7 @@ test('with the database on the quorum disk, the review step offers to move only 
     'left',
     'both',
   ]);
-  const commands = installCommandsFor('review', {
+  const commands = commandsFor('review', {
     ...DOCUMENTED_CONFIGURATION,
     path: 'Q',
     disks: 'E',
@@ -188,19 +191,37 @@ networks: [{ id: private, role: ${privateRole} }, { id: public, role: ${roles[pu
 });
 
 test('the wizard shows command-line equivalents of the answers given so far', () => {
-  expect(installCommandsFor('mailbox-server', { name: 'EXMBX', address: '10.0.0.50' })[1]).toBe(
-    'Setup.com /NewCms /CMSName:EXMBX /CMSIPAddress:10.0.0.50 /CMSSharedStorage /CMSDataPath:…',
+  expect(commandsFor('mailbox-server', { name: 'EXMBX', address: '10.0.0.50' })[1]).toBe(
+    'Setup.com /NewCms /CMSName:EXMBX /CMSIPAddress:10.0.0.50 /CMSSharedStorage /CMSDataPath:DRIVE:\\EXMBX',
   );
-  expect(installCommandsFor('mailbox-server', DOCUMENTED_CONFIGURATION)[1]).toContain(
+  expect(commandsFor('mailbox-server', DOCUMENTED_CONFIGURATION)[1]).toContain(
     String.raw`/CMSDataPath:E:\EXMBX`,
   );
-  expect(installCommandsFor('second-server', { second: 'later' })).toEqual([]);
-  expect(installCommandsFor('cluster', { quorum: 'shared' }).join()).toContain('/quorum:"Disk E:"');
+  expect(commandsFor('second-server', { second: 'later' })).toEqual([]);
+  expect(commandsFor('cluster', { quorum: 'shared' }).join()).toContain('/quorum:"Disk E:"');
   // Windows Server 2003 cannot add a dependency to a resource that is online.
-  const commands = installCommandsFor('review', { ...DOCUMENTED_CONFIGURATION, disks: 'both' });
+  const commands = commandsFor('review', { ...DOCUMENTED_CONFIGURATION, disks: 'both' });
   expect(commands[0]).toContain('/offline');
   expect(commands.at(-1)).toContain('/online');
   expect(commands.filter((command) => command.includes('/adddep'))).toHaveLength(2);
+});
+
+test('each block has the commands of one shell, and names its placeholder', () => {
+  const blocks = [...WIZARD_STEPS, REVIEW_STEP].flatMap(({ id }) =>
+    installCommandsFor(id, DOCUMENTED_CONFIGURATION),
+  );
+  for (const { shell, instruction, commands } of blocks) {
+    const program =
+      shell === 'Command Prompt' ? /^(?:netsh|format|cluster|Setup\.com) [ -~]+$/ : /^\w+-[ -~]+$/;
+    for (const command of commands) expect(command).toMatch(program);
+    expect(instruction.includes('PASSWORD')).toBe(commands.join().includes('/password:PASSWORD'));
+  }
+});
+
+test('a rejected name or address is not put into a command', () => {
+  const commands = commandsFor('mailbox-server', { name: 'A&B', address: '10.0.0.11' }).join();
+  expect(commands).toContain('/CMSName:NAME /CMSIPAddress:ADDRESS');
+  expect(commands).not.toContain('A&B');
 });
 
 test('every completed step has a summary of its answers', () => {

@@ -252,3 +252,24 @@ test('A diagnosis leaves the status uncovered, and one set of test buttons @desk
   await expect(page.locator('.follow-text')).toBeHidden();
   await expect(player.root.locator('.start-choices')).toBeHidden();
 });
+
+test('Each block of commands is copied separately, once its step is valid @desktop', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const player = await openSetUp(page);
+  await player.button('Complete the remaining steps').click();
+  await player.button('‹ Back').click();
+  await player.button('‹ Back').click();
+  await page.getByText('Equivalent commands').click();
+  const copy = page.getByRole('group', { name: 'Exchange Management Shell:' }).getByRole('button');
+  const name = page.getByRole('textbox', { name: 'Network name' });
+  await name.fill('NODE1');
+  await expect(copy).toBeDisabled();
+  await name.fill('MAIL');
+  await copy.press('Enter');
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toMatch(/^Move-StorageGroupPath "MAIL.*MAIL$/);
+});
