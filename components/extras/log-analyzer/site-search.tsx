@@ -27,13 +27,14 @@ function isSymptom({ address }: SearchResult): boolean {
 }
 
 /**
- * Leads with the best match that has no warning, because a search is no diagnosis and must not suggest
- * a destructive procedure first. The best match of all and the best symptoms follow it.
+ * A search is no diagnosis, so it must not suggest a destructive procedure first. If the best match
+ * has a warning, a symptom leads, or else any result without a warning. The best symptoms follow.
  */
 function orderResults(results: readonly SearchResult[]): SearchResult[] {
-  const leading = results.filter(({ hasWarning }) => !hasWarning).slice(0, 1);
+  const best = results.slice(0, 1);
   const symptoms = results.filter(isSymptom).slice(0, MAX_LEADING_SYMPTOMS);
-  return [...new Set([...leading, ...results.slice(0, 1), ...symptoms, ...results])];
+  const leading = [...best, ...symptoms, ...results].filter(({ hasWarning }) => !hasWarning);
+  return [...new Set([...leading.slice(0, 1), ...best, ...symptoms, ...results])];
 }
 
 interface ResultsProps {
@@ -45,9 +46,14 @@ interface ResultsProps {
 function Results({ results, indexUrl }: ResultsProps): VNode {
   return (
     <ol>
-      {results.map(({ address, heading, page, question, excerpt }) => (
+      {results.map(({ address, heading, page, question, excerpt, hasWarning }) => (
         <li key={address} dir="auto">
           <a href={new URL(address, indexUrl).href}>{heading}</a> <small>{page}</small>
+          {hasWarning && (
+            <p>
+              <b>Caution:</b> read this section’s warning before you follow its steps.
+            </p>
+          )}
           {question !== undefined && <p>Answers: {question}</p>}
           <p>{excerpt.map(({ text }) => text).join('')}</p>
         </li>
@@ -70,12 +76,6 @@ export async function searchSite(element: HTMLElement): Promise<void> {
       <h2>Site search results for “{response?.correctedQuery ?? query}”</h2>
       {unknownNumbersNote && results.length > 0 && (
         <p>{unknownNumbersNote} These results are for your other search terms.</p>
-      )}
-      {results[0]?.hasWarning && (
-        <p class="note">
-          These results are not a diagnosis. Read the warning in a section before you follow its
-          steps.
-        </p>
       )}
       {results.length > 0 ? (
         <Results results={results} indexUrl={indexUrl} />

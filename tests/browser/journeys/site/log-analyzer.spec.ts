@@ -265,5 +265,24 @@ test('The search for unrecognised text lists a destructive procedure, but not fi
   await page.getByLabel(FIELD_LABEL).fill('forcing quorum');
   const results = page.locator('.search-results li');
   await expect(results.locator('[href$="#forcing-quorum"]')).toBeVisible();
-  await expect(results.first().locator('[href$="#forcing-quorum"]')).toHaveCount(0);
+  await expect(results.first()).not.toContainText('Caution');
+  await expect(results.filter({ has: page.locator('[href$="#forcing-quorum"]') })).toContainText(
+    'Caution',
+  );
+});
+
+test('A description of a symptom lists that symptom first', async ({ page }) => {
+  await page.goto('symptoms/');
+  for (const [query, symptom] of [
+    ['cluster will not start', 'cluster-does-not-start'],
+    ["my cluster won't start", 'cluster-does-not-start'],
+    ['cluster not starting', 'cluster-does-not-start'],
+    ['cluster service will not start', 'cluster-does-not-start'],
+    ['database will not mount', 'moved-and-not-mounted'],
+  ] as const) {
+    await page.getByLabel(FIELD_LABEL).fill(query);
+    await expect(page.locator('.search-results h2')).toContainText(query);
+    const first = page.locator('.search-results a').first();
+    await expect(first).toHaveAttribute('href', new RegExp(`#${symptom}$`));
+  }
 });
