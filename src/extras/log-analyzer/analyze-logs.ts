@@ -301,6 +301,18 @@ function createEvidenceChecks({
   return { isKnown, hasCause, isListed };
 }
 
+/** Returns the evidence that no simulation covers. They log a failed witness only as event 1562. */
+function listUnsimulated(
+  evidence: readonly LogEvidenceKey[],
+  { hasCause, isListed }: ReturnType<typeof createEvidenceChecks>,
+  ranked: readonly RankedCause[],
+): LogEvidenceKey[] {
+  const coversWitness = ranked.some(({ cause }) => cause.expectedEvidence.includes('1562'));
+  return evidence.filter(
+    (key) => !hasCause(key) && isListed(key) && !(key === 'file-share-witness' && coversWitness),
+  );
+}
+
 /** Collects the evidence for one incident from the logs and the reader's answers. */
 function collectEvidence(
   logs: readonly ParsedLog[],
@@ -364,7 +376,7 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
   const { causes, meaning, usualCauses } = known;
   const { confirmed = [], ruledOut = [] } = answers;
   const checks = createEvidenceChecks(known);
-  const { isKnown, hasCause, isListed } = checks;
+  const { isKnown, hasCause } = checks;
   const { untimed, stops, evidence, allEvidence, unconfirmedIds, ...incidentsAndTimeline } =
     collectEvidence(logs, checks, answers);
   const { timeline } = incidentsAndTimeline;
@@ -389,7 +401,7 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
       : keepSupported(matching, statedCauses, hasUnexplained);
   const hasStatedCause = statedCauses.some(({ isCause }) => isCause);
   const isAnswered = hasStatedCause || (statedCauses.length > 0 && rankedCauses.length === 0);
-  const unsimulated = isAnswered ? [] : diagnostic.filter((id) => !hasCause(id) && isListed(id));
+  const unsimulated = isAnswered ? [] : listUnsimulated(diagnostic, checks, rankedCauses);
   const results = [unsimulated, rankedCauses, statedCauses, stops.statements];
   const hasFindings = unreadOutput !== undefined || results.some((list) => list.length > 0);
   const suspectedError = hasStatedCause || rankedCauses.length > 0 ? undefined : error;

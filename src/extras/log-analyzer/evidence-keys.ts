@@ -26,11 +26,11 @@ export const PLANNED_ACTIONS_BY_EVIDENCE: Readonly<Record<LogEvidenceKey, string
   'manual-failover': 'A manual failover was requested',
 };
 
-/** These events occur in any failover or in normal operation, so they indicate no cause. */
+/** These events occur in normal operation or after many different failures, so they indicate no cause. */
 const NEUTRAL_EVIDENCE = new Set([
   ...[
     976, 983, 1061, 1062, 1122, 1125, 1153, 1200, 1201, 1203, 1204, 1209, 1480, 1641, 4114, 5925,
-    19406, 35202, 35264, 35265, 35273, 41074, 41075, 41091, 41093,
+    7024, 19406, 35202, 35264, 35265, 35273, 41074, 41075, 41091, 41093,
   ].map(String),
   ...Object.keys(PLANNED_ACTIONS_BY_EVIDENCE),
   'missed-heartbeats',

@@ -17,7 +17,6 @@ test.each([
   'C:\\>net stop clussvc\nSystem error 1061 has occurred.',
   'C:\\>net stop clussvc\nMore help is available by typing NET HELPMSG 1062.',
   'SERVICE_NAME: clussvc\n  WIN32_EXIT_CODE    : 1077  (0x435)',
-  'The Cluster Service service terminated with service-specific error 1006 (0x3EE).',
   'The cluster service failed with error 1070.',
   "The cluster service did not start. The error code was '1057'.",
 ])('%j has no event ID', (text) => {
@@ -32,6 +31,7 @@ test.each([
     '1069',
   ],
   ['event 1135 and system error 1061', '1135'],
+  ['The Cluster Service service terminated with service-specific error 1006 (0x3EE).', '7024'],
   ['status code 5925', '5925'],
   ['error code 35250', '35250'],
 ])('%j is looked up as %s', (text, id) => {

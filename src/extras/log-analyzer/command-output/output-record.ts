@@ -54,6 +54,7 @@ const NAME_KEYS = new Set([
   'name',
   'identity',
   'databasename',
+  'servicename',
   'replicaservername',
   'server',
   'check',
@@ -68,6 +69,8 @@ const DESCRIPTION_KEY =
   /^(?:|(?:node)?id|owner(?:node|group)|(?:resource)?type|role|cluster|\w+(?:name|description))$/;
 const TIME_KEY = /time$|^lastinsp|^latest\w*backup/;
 export const MESSAGE_KEY = /^error|message$/;
+/** Matches an exit code or a progress counter of sc.exe that reports nothing. */
+const ZERO_CODE = /^(?:0 +\(0x0\)|0x0)$/;
 const MAX_COLUMNS = 200;
 /** Matches the first line of the long headings, which Format-Table can wrap anywhere. */
 const WRAPPED_HEADING = /^(?:summaryc|copyq|realcopyq|replayq|contenti)/;
@@ -130,6 +133,7 @@ export function outputRecordOf({ fields, text }: TextRecord): OutputRecord | und
     otherColumns: others
       .filter(({ key }) => !NAME_KEYS.has(key) && !DESCRIPTION_KEY.test(key) && !TIME_KEY.test(key))
       .filter(({ key, value }) => !MESSAGE_KEY.test(key) || matchCauses(value, []).length === 0)
+      .filter(({ value }) => !ZERO_CODE.test(value))
       .map(({ name }) => name),
     text,
   };

@@ -55,6 +55,11 @@ export const STATES = {
     'not-synchronizing': ['NOT SYNCHRONIZING', 'NOT_HEALTHY'],
     reverting: ['REVERTING'],
   }),
+  // Get-Service prints StartPending, and sc.exe START_PENDING.
+  service: statesOf({
+    'service-running': ['Running'],
+    'service-stopped': ['Stopped', 'StartPending', 'StopPending', 'START_PENDING', 'STOP_PENDING'],
+  }),
   adapter: statesOf({
     'adapters-listing': ['Up'],
     'adapter-not-up': ['Disconnected', 'Disabled', 'Not Present'],

@@ -25,8 +25,8 @@ export const MAX_QUOTED_ROWS = 8;
 /** Matches a line in which cluster.exe or Test-NetConnection only repeats what it was asked. */
 const ECHO =
   /^\s*(?:Listing [\w ]+ for .*:\s*$|(?:ComputerName|Remote(?:Address|Port)|InterfaceAlias|SourceAddress) +:)/;
-/** Matches the first line of an error from a cmdlet or from cluster.exe. */
-const ERROR_START = /^\s*(?:[a-z]+-[a-z]+ ?: |System error \d)/i;
+/** Matches the first line of an error or warning from a cmdlet or from cluster.exe. */
+const ERROR_START = /^\s*(?:[a-z]+-[a-z]+ ?: |WARNING: |System error \d)/i;
 
 /** Keeps one quote more than is shown, so that the page can tell that the list is incomplete. */
 function addQuote(quotes: string[], text: string): void {

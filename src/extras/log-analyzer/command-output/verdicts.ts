@@ -106,6 +106,14 @@ function judgeReplica({ cells }: OutputRecord): CellVerdict[] {
   return [...slugs].map((slug) => (slug === undefined ? undefined : { slug }));
 }
 
+const isClusterService = ({ name }: OutputRecord): boolean => /^clussvc$/i.test(name);
+
+function judgeService(record: OutputRecord): CellVerdict[] {
+  // The output of sc.exe has a number before the state, and flags after it.
+  const state = /[a-z][\w.]+/i.exec(record.cells.state ?? '')?.[0];
+  return isClusterService(record) ? [judgeObject(STATES.service, state, 'cluster service')] : [];
+}
+
 const byState =
   (noun: 'adapter' | 'resource' | 'network' | 'node'): OutputKind['judge'] =>
   ({ cells }) => [judgeObject(STATES[noun], cells.state, noun)];
@@ -149,6 +157,11 @@ const OUTPUT_KINDS: readonly OutputKind[] = [
     command: /get-netadapter\b/i,
     isCertain: (has) => has('interfacedescription') && has('status'),
     judge: byState('adapter'),
+  },
+  {
+    isCertain: (has) => has('waithint'),
+    isLikely: (_has, record) => isClusterService(record),
+    judge: judgeService,
   },
   {
     command: /get-cluster(?:resource|sharedvolume)\b/i,

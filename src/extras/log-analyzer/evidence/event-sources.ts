@@ -34,6 +34,8 @@ const CLUSTER: EventFamily = {
     /cl[uú]ster|クラスタ|群集|클러스터|кластер|witness|quorum|\bnode\b|network name|virtual machine/i,
 };
 
+const isServiceFailure = oneOf(7024, 7031, 7034);
+
 const FAMILIES: readonly EventFamily[] = [
   {
     has: oneOf(41),
@@ -49,7 +51,7 @@ const FAMILIES: readonly EventFamily[] = [
   { has: oneOf(1001), source: /bugcheck|systemerror|save dump/i, message: /0x0000|bugcheck/i },
   { has: oneOf(1074), source: /user32/i, message: /\.exe/i },
   { has: oneOf(6006, 6008), source: /eventlog/i, message: /./ },
-  { has: oneOf(7031, 7034), source: /service control/i, message: /./ },
+  { has: isServiceFailure, source: /service control/i, message: /./ },
   {
     has: isSqlServerError,
     source: /sql|^(?:spid|server|logon)/i,
@@ -74,7 +76,7 @@ export function checkEventIdMatchesSource(
   const family = FAMILIES.find(({ has }) => has(id)) ?? CLUSTER;
   const hasMessage = message.trim().length >= MIN_MESSAGE_LENGTH;
   // Any service can crash, and most have nothing to do with the cluster.
-  if ((id === 7031 || id === 7034) && hasMessage && !CLUSTERED_SERVICE.test(message)) {
+  if (isServiceFailure(id) && hasMessage && !CLUSTERED_SERVICE.test(message)) {
     return 'unrelated';
   }
   if (source !== undefined && family.source.test(source)) return 'relevant';

@@ -51,6 +51,7 @@ const CLUSTER_MESSAGES: MessagePatterns = [
   [/has entered a paused state because of/, '5120'],
   [/halted due to incomplete connectivity/, '1006'],
   [/does not have the latest copy of cluster configuration/, '1561'],
+  [/cluster service service terminated with (?:the following )?service-specific/, '7024'],
   [/because the witness was not accessible/, '1573'],
   [/health check for ip interface .{1,120}? failed/, '1077'],
   [/graceful shutdown reported by node(?!.{0,100}reason \S*(?:error|fatal|quorum))/, '1063'],

@@ -1,5 +1,6 @@
 import {
   ALWAYS_ON_ISSUES,
+  FAILOVER_READINESS,
   GROUP_CONFIGURATION,
   REPLICA_DISCONNECTED,
   RESUME_DATABASE,
@@ -146,6 +147,7 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
   },
   'replica-disconnected': {
     level: 'effect',
+    message: /availability replica is disconnected/,
     title: 'An availability replica is disconnected',
     meaning:
       'A secondary replica that is not connected to the primary replica receives no changes, so it falls behind.',
@@ -155,12 +157,23 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
   },
   'not-synchronizing': {
     level: 'effect',
+    message: /availability replicas are not synchronizing data/,
     title: 'An availability database is not synchronising',
     meaning:
       'Changes are not reaching the secondary database, so a forced failover to its replica can cause data loss.',
     nextStep:
       'Check whether the replica is disconnected or data movement is suspended, and read the reason in the ERRORLOG. After a forced failover, save any changes that exist only in a suspended database before you resume it.',
     source: SQL_NO_FAILOVER,
+  },
+  'not-ready-for-failover': {
+    level: 'effect',
+    message: /(?:not|n['’]t) ready for automatic failover/,
+    title: 'The availability group cannot fail over automatically',
+    meaning:
+      'The primary replica is set to automatic failover, but no secondary replica is ready to take over. The failover partner may be unavailable, or its databases may not be SYNCHRONIZED.',
+    nextStep:
+      'Check that a secondary replica is set to synchronous commit and automatic failover. Then check that this replica is connected, and that each of its databases is SYNCHRONIZED.',
+    source: FAILOVER_READINESS,
   },
   reverting: {
     level: 'effect',

@@ -1,6 +1,7 @@
 import {
   CLEAR_NODE,
   CLUSTER_EVENTS,
+  clusterStatePage,
   NODE_REMOVAL,
   QUORUM_LOG_RECOVERY,
   START_NODE,
@@ -9,8 +10,11 @@ import {
 } from './sources.ts';
 import type { StatedCauses } from './stated-cause.ts';
 
-const CHECK_CLUSTER_SERVICE =
-  'Run `Get-ClusterNode` (`cluster node` on Windows Server 2003) on another node to see whether the cluster is running there. On the affected node, check the service with `Get-Service ClusSvc` or `sc.exe query clussvc`, and read the System log to find out why it stopped. Unless an administrator stopped the service deliberately, fix the cause and start the service with `net start clussvc`. The cluster runs only when enough nodes have started to reach quorum.';
+const CHECK_OTHER_NODE =
+  'Run `Get-ClusterNode` (`cluster node` on Windows Server 2003) on another node to see whether the cluster is running there.';
+const START_CLUSTER_SERVICE =
+  'If the service is stopped, read the System log to find out why. Unless an administrator stopped the service deliberately, fix the cause and start the service with `net start clussvc`. The cluster runs only when enough nodes have started to reach quorum.';
+const CHECK_CLUSTER_SERVICE = `${CHECK_OTHER_NODE} On the affected node, check the service with \`Get-Service ClusSvc\` or \`sc.exe query clussvc\`. ${START_CLUSTER_SERVICE}`;
 
 /** Failures of witnesses, cluster resources and the cluster service. */
 export const CLUSTER_CAUSES: StatedCauses = {
@@ -165,7 +169,16 @@ export const CLUSTER_CAUSES: StatedCauses = {
     level: 'effect',
     message:
       /file share witness resource…failed to come online|detected a problem with the witness resource|failed to update the cluster configuration data on the witness/,
-    evidenceKeys: ['1557', '1558', '1562', '1563', '1564', '1573'],
+    evidenceKeys: [
+      '1557',
+      '1558',
+      '1562',
+      '1563',
+      '1564',
+      '1573',
+      'file-share-witness',
+      'type Cloud Witness',
+    ],
     healthChecks: ['FileShareQuorum'],
     title: 'A node could not use the witness',
     meaning:
@@ -240,9 +253,27 @@ export const CLUSTER_CAUSES: StatedCauses = {
     nextStep: CHECK_CLUSTER_SERVICE,
     source: START_NODE,
   },
+  'service-stopped': {
+    level: 'effect',
+    message: /\bstopped clussvc cluster service/,
+    title: 'The cluster service is stopped, starting or stopping',
+    meaning:
+      'A node can run groups only while its cluster service is running. The other nodes may still be running the cluster.',
+    nextStep: `${CHECK_OTHER_NODE} ${START_CLUSTER_SERVICE}`,
+    source: START_NODE,
+  },
+  'service-running': {
+    level: 'reading',
+    message: /\brunning clussvc cluster service/,
+    title: 'The cluster service reports Running',
+    meaning: 'The service also runs while its node is waiting to join or form a cluster.',
+    nextStep:
+      'Run `Get-ClusterNode` (`cluster node` on Windows Server 2003), and check that the node is Up.',
+    source: clusterStatePage('node'),
+  },
   'no-rpc-endpoint': {
     level: 'effect',
-    message: /system error 1753\b/,
+    message: /system error 1753\b|^there are no more endpoints available from the endpoint mapper/,
     codes: ['error 1753'],
     title: 'The command could not reach a service on the server',
     meaning:

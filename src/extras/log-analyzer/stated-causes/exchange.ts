@@ -307,6 +307,16 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       'Read the reason after “Error:” in the message. Run `Get-ClusterNode` to see the state of each DAG member, and check that the witness share is reachable.',
     source: DAG_OVERVIEW,
   },
+  'dag-witness-failed': {
+    level: 'effect',
+    message: /witness is in a failed state/,
+    title: 'The DAG’s witness has failed',
+    meaning:
+      'The DAG cannot count the witness’s vote. Its databases can stay mounted, but the loss of a member can now cost the DAG its quorum.',
+    nextStep:
+      'Do not restart a DAG member until the witness is online. Check that the witness server is running, and that each member can reach its share. If the share is gone, run `Set-DatabaseAvailabilityGroup` to create it again.',
+    source: DAGS,
+  },
   'log-copy': {
     level: 'effect',
     message:

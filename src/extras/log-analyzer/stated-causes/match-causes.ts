@@ -75,6 +75,8 @@ const CAUSES = Object.entries(STATED_CAUSES).map(([slug, cause]) => ({
   pattern: patternOf(cause),
   unless: cause.unless,
   errors: cause.errors ?? [],
+  // A shorter number, such as 64, is too common in a typed phrase.
+  longCodes: cause.codes?.filter((code) => /\d{4}/.test(code)) ?? [],
   evidenceKeys: cause.evidenceKeys ?? [],
 }));
 /** All patterns combined. One search quickly rules out the many entries that match none of them. */
@@ -128,5 +130,6 @@ export function matchCauses(
 /** Returns the causes that an event ID or error number states without its message. */
 export const causesWithNumber = (id: LogEvidenceKey): CauseMatch[] =>
   CAUSES.filter(
-    ({ errors, evidenceKeys }) => errors.includes(Number(id)) || evidenceKeys.includes(id),
+    ({ errors, evidenceKeys, longCodes }) =>
+      errors.includes(Number(id)) || evidenceKeys.includes(id) || longCodes.includes(`error ${id}`),
   ).map(({ slug }) => ({ slug, quote: id }));

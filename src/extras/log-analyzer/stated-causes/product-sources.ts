@@ -39,6 +39,10 @@ export const DATABASE_HEALTH = groupPage(
   'Database-level health detection',
   'sql-server-always-on-database-health-detection-failover-option',
 );
+export const FAILOVER_READINESS = groupPage(
+  'Availability group is not ready for automatic failover',
+  'availability-group-is-not-ready-for-automatic-failover',
+);
 export const PREPARE_SECONDARY = groupPage(
   'Prepare a secondary database',
   'manually-prepare-a-secondary-database-for-an-availability-group-sql-server',
