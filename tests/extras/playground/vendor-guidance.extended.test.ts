@@ -48,6 +48,14 @@ describe('an odd-sized DAG uses Node Majority ("Database availability groups")',
 });
 
 describe('votes follow "WSFC quorum modes and voting configuration"', () => {
+  test.each([
+    ['fci-A,B.novote-none', 'fci-A,B-first'],
+    ['ag-A,B.novote-none', 'ag-A,B-first'],
+    ['hyperv-A,B.novote-none;windows=2008', 'hyperv-A,B-first;windows=2008'],
+  ])('%s gets both the missing vote and a witness', (code, changed) => {
+    expect(bestChangeFor(code).cluster).toEqual(clusterOf(changed));
+  });
+
   test.each(['third', 'cloud', 'disk'])('either site can win the witness: %s', (witness) => {
     expect(rowOf(`ag-2-2.async-${witness}`, 'link')).toMatchObject({
       outcome: 'may-stay-down',

@@ -117,7 +117,20 @@ function voteChanges(cluster: Cluster): readonly Change[] {
     cluster: withNodeSettings(cluster, secondSiteVoters, { hasVote: false }),
   };
   const canRemove = secondSiteVoters.length > 0 && !WORKLOADS[cluster.workload].failoverTargetsVote;
-  return [...(nonVoters.length > 0 ? [restore] : []), ...(canRemove ? [remove] : [])];
+  return [
+    ...(nonVoters.length > 0 ? [restore, ...withAddedWitness(restore)] : []),
+    ...(canRemove ? [remove] : []),
+  ];
+}
+
+/** Restored votes can be tied, and then help only together with a witness. */
+function withAddedWitness({ title, cost, cluster }: Change): readonly Change[] {
+  if (cluster.witness !== null) return [];
+  return witnessChanges(cluster).map((addition) => ({
+    ...addition,
+    title: `${title}, and ${addition.title.toLowerCase()}`,
+    cost: `${cost} ${addition.cost}`,
+  }));
 }
 
 /** Makes replicas automatic failover partners, each of which needs a vote. */

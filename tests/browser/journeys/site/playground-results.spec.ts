@@ -208,3 +208,12 @@ test('Results are not compared across tabs @desktop', async ({ page }) => {
   await expect.poll(() => finishedResults(page)).toEqual(example);
   await expect(page.locator('.change-badge')).toHaveCount(0);
 });
+
+test('If no change helps, the analysis says that the weakness remains @desktop', async ({
+  page,
+}) => {
+  await openPlayground(page, 'playground/#cluster=fci-8-first');
+  await finishedResults(page);
+  await expect(resultOf(page, 'array')).toHaveAttribute('data-outcome', 'stays-down');
+  await expect(page.locator('.recommendations')).toContainText('can still stop the service');
+});
