@@ -1,13 +1,8 @@
 import type { VNode } from 'preact';
-import { useRef } from 'preact/hooks';
 import { DESIGNS } from '#widgets/design-comparison/index.ts';
-import {
-  DEFAULT_CLUSTER,
-  formatPlaygroundLink,
-  WORKLOADS,
-} from '#widgets/playground-link/index.ts';
+import { formatPlaygroundLink, WORKLOADS } from '#widgets/playground-link/index.ts';
 import type { SeriesDesign } from './site-data.ts';
-import { StateLink } from './StateLink.tsx';
+import { OpenLink, StateLink } from './StateLink.tsx';
 
 /** Today's designs open as clusters, so that the reader can change their sites and witness. */
 export const EXAMPLE_CLUSTERS = {
@@ -19,15 +14,23 @@ interface DesignChooserProps {
   readonly designs: readonly SeriesDesign[];
   /** The URL fragment of the configuration on display. */
   readonly current: string;
+  readonly view: { readonly isOwnCluster: boolean; readonly ownCluster: string };
+  /** Null until the page's script has started. */
+  readonly openTab: ((fragment: string, isOwnCluster?: boolean) => Promise<void>) | null;
   readonly onChooseOwnCluster: () => void;
 }
 
 /**
- * The row of designs. It remembers the reader's own cluster while another design is open. Its tabs are
- * real links, so that a click while the page loads changes the URL, which the playground then opens.
+ * The row of designs. Its tabs are real links, so that a click while the page loads changes the URL,
+ * which the playground then opens.
  */
-export function DesignChooser({ designs, current, onChooseOwnCluster }: DesignChooserProps): VNode {
-  const ownCluster = useRef(formatPlaygroundLink({ cluster: DEFAULT_CLUSTER }));
+export function DesignChooser({
+  designs,
+  current,
+  view: { isOwnCluster, ownCluster },
+  openTab,
+  onChooseOwnCluster,
+}: DesignChooserProps): VNode {
   const choices = [
     ...designs.map(({ id, label, scenario }) => {
       const link = formatPlaygroundLink({ design: { scenario, parameters: {} } });
@@ -38,29 +41,30 @@ export function DesignChooser({ designs, current, onChooseOwnCluster }: DesignCh
         isCurrent: current.split(';')[0] === link,
       };
     }),
-    ...Object.values(EXAMPLE_CLUSTERS).map((example) => ({
+    ...Object.entries(EXAMPLE_CLUSTERS).map(([workload, example]) => ({
       ...example,
-      isCurrent: current === example.link,
+      isCurrent: !isOwnCluster && current.startsWith(`#cluster=${workload}-`),
     })),
   ];
-  const isOwnCluster =
-    current.startsWith('#cluster') && !choices.some(({ isCurrent }) => isCurrent);
-  if (isOwnCluster) ownCluster.current = current;
   return (
     <nav class="page-tabs design-chooser needs-script" aria-label="Design">
-      {choices.map(({ label, title, link, isCurrent }) => (
-        <StateLink key={link} to={link} href={link} title={title} aria-current={isCurrent}>
-          {label}
+      <OpenLink.Provider value={openTab}>
+        {choices.map(({ label, title, link, isCurrent }) => (
+          <StateLink key={link} to={link} href={link} title={title} aria-current={isCurrent}>
+            {label}
+          </StateLink>
+        ))}
+      </OpenLink.Provider>
+      <OpenLink.Provider value={openTab && ((link) => openTab(link, true))}>
+        <StateLink
+          to={ownCluster}
+          href={ownCluster}
+          aria-current={isOwnCluster}
+          onFollow={onChooseOwnCluster}
+        >
+          Your own cluster
         </StateLink>
-      ))}
-      <StateLink
-        to={ownCluster.current}
-        href={ownCluster.current}
-        aria-current={isOwnCluster}
-        onFollow={onChooseOwnCluster}
-      >
-        Your own cluster
-      </StateLink>
+      </OpenLink.Provider>
     </nav>
   );
 }

@@ -54,13 +54,13 @@ export function Playground({ site }: { readonly site: SiteData }): VNode {
   const hasAnalysis = analysis.progress !== 'unavailable';
   return (
     <OpenLink.Provider value={isReady ? store.openLink : null}>
-      <OpenLink.Provider value={isReady ? store.openTab : null}>
-        <DesignChooser
-          designs={site.designs}
-          current={analysis.link}
-          onChooseOwnCluster={() => setShowsSettings(true)}
-        />
-      </OpenLink.Provider>
+      <DesignChooser
+        designs={site.designs}
+        current={analysis.link}
+        view={view}
+        openTab={isReady ? store.openTab : null}
+        onChooseOwnCluster={() => setShowsSettings(true)}
+      />
       <div class="configuration needs-script" data-open={showsSettings}>
         {'design' in state && (
           <p class="design-description">

@@ -31,7 +31,7 @@ export function Settings({ view: { state, scenario }, open, simulationRef }: Set
     <>
       <ClusterForm cluster={state.cluster} onChange={changeCluster} />
       <div class="more-settings">
-        <PasteForm onChange={changeCluster} />
+        <PasteForm onChange={(cluster) => void open({ cluster }, true)} />
         <NodeSettings
           cluster={state.cluster}
           parameters={scenario.parameters}

@@ -3,6 +3,7 @@ import { unpackScenario, type Scenario } from '#model';
 import {
   applyDesignSettings,
   clusterScenario,
+  DEFAULT_CLUSTER,
   formatPlaygroundLink,
   InputError,
   parsePlaygroundLink,
@@ -27,17 +28,24 @@ export interface PlaygroundView {
   /** The reason why the last link or setting was refused, or an empty string. */
   readonly problem: string;
   readonly isLoading: boolean;
+  /** False for a design or an example cluster, even after the reader has edited it. */
+  readonly isOwnCluster: boolean;
+  /** The URL fragment of the reader's own cluster, which is kept while another tab is open. */
+  readonly ownCluster: string;
 }
 
 export interface PlaygroundStore {
   readonly $view: ReadableAtom<PlaygroundView>;
   readonly $analysis: ReadableAtom<AnalysisView>;
-  /** Shows a state and adds it to the browser history, or reports why it is invalid. */
-  readonly open: (state: PlaygroundState) => Promise<void>;
+  /**
+   * Shows a state and adds it to the browser history, or reports why it is invalid. By default, it
+   * stays in the current tab.
+   */
+  readonly open: (state: PlaygroundState, isOwnCluster?: boolean) => Promise<void>;
   /** Shows the state in a URL fragment and adds it to the browser history. */
   readonly openLink: (fragment: string) => Promise<void>;
   /** Like `openLink`, but does not compare the results with the previous ones. */
-  readonly openTab: (fragment: string) => Promise<void>;
+  readonly openTab: (fragment: string, isOwnCluster?: boolean) => Promise<void>;
   /** Shows the state in the page's URL, now and whenever it changes. Returns a cleanup function. */
   readonly followUrl: () => () => void;
 }
@@ -101,13 +109,27 @@ async function prepareDesign(
 const isExample = (fragment: string): boolean =>
   Object.values(EXAMPLE_CLUSTERS).some(({ link }) => link === fragment);
 
+/** True if the history entry, or else the link that the reader followed, is their own cluster. */
+function isOwnClusterInUrl(configuration: string): boolean {
+  const entry = history.state as Partial<Pick<PlaygroundView, 'isOwnCluster'>> | null;
+  return entry?.isOwnCluster ?? !isExample(configuration);
+}
+
+const INITIAL_VIEW = {
+  revision: 0,
+  problem: '',
+  isLoading: false,
+  isOwnCluster: false,
+  ownCluster: formatPlaygroundLink({ cluster: DEFAULT_CLUSTER }),
+};
+
 export function createPlaygroundStore(site: SiteData): PlaygroundStore {
   const { name, packedScenario, report } = site.opening;
   const initial = {
     state: { design: { scenario: name, parameters: {} } },
     scenario: unpackScenario(packedScenario),
   };
-  const $view = atom<PlaygroundView>({ ...initial, revision: 0, problem: '', isLoading: false });
+  const $view = atom<PlaygroundView>({ ...INITIAL_VIEW, ...initial });
   const update = (change: Partial<PlaygroundView>): void =>
     $view.set({ ...$view.get(), ...change });
   const { $analysis, analyse } = createAnalysisStore({
@@ -121,6 +143,7 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
   const show = async (
     read: () => PlaygroundState | null,
     source: 'page' | 'tab' | 'url',
+    isInOwnTab = $view.get().isOwnCluster,
   ): Promise<void> => {
     const request = (latestRequest += 1);
     try {
@@ -131,14 +154,18 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
         'design' in state ? await prepareDesign(state, site, load) : prepareCluster(state, site);
       if (request !== latestRequest) return;
       const link = formatPlaygroundLink(view.state);
+      const next = formatPlaygroundLink(configuration);
+      const isOwnCluster =
+        'cluster' in state && (source === 'url' ? isOwnClusterInUrl(next) : isInOwnTab);
       // The player would open a plain `#run=` link automatically, before its scenario has loaded.
       if (urlFragment().startsWith('#run')) history.replaceState(null, '', link);
-      else if (source !== 'url' && link !== urlFragment()) history.pushState(null, '', link);
-      const next = formatPlaygroundLink(configuration);
+      else if (source !== 'url' && link !== urlFragment())
+        history.pushState({ isOwnCluster }, '', link);
       const staysInTab = source === 'url' && ![$analysis.get().link, next].some(isExample);
       // A link that opens the page is not a change to the opening design.
       analyse(next, analysis, source === 'page' || (staysInTab && request > 1));
-      update({ ...view, revision: request, problem: '', isLoading: false });
+      const ownCluster = isOwnCluster ? next : $view.get().ownCluster;
+      update({ ...INITIAL_VIEW, ...view, revision: request, isOwnCluster, ownCluster });
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       const result =
@@ -153,9 +180,9 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
   return {
     $view,
     $analysis,
-    open: (state) => show(() => state, 'page'),
+    open: (state, isOwn) => show(() => state, 'page', isOwn),
     openLink: (fragment) => show(() => parsePlaygroundLink(fragment.slice(1)), 'page'),
-    openTab: (fragment) => show(() => parsePlaygroundLink(fragment.slice(1)), 'tab'),
+    openTab: (link, isOwn = false) => show(() => parsePlaygroundLink(link.slice(1)), 'tab', isOwn),
     followUrl() {
       if (urlFragment() !== '') showUrl();
       return onFragmentChange(showUrl);

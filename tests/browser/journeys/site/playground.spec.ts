@@ -28,8 +28,8 @@ async function paste(page: Page, text: string): Promise<void> {
   await page.getByLabel('PowerShell output').fill(text);
 }
 
-async function pasteTwoNodesAndDr(page: Page): Promise<void> {
-  await chooseDesign(page, 'Your own cluster');
+async function pasteTwoNodesAndDr(page: Page, tab = 'Your own cluster'): Promise<void> {
+  await chooseDesign(page, tab);
   await paste(page, TWO_NODES_AND_DR);
   await page.getByLabel('Which workload does the cluster run?').selectOption('ag');
   await page.getByLabel('Which version of Windows Server').selectOption('2019');
@@ -248,4 +248,24 @@ test('A tab that is clicked while the page loads opens its design', async ({ pag
   await tab.click();
   scripts.resolve();
   await expect(tab).toHaveAttribute('aria-current', 'true');
+});
+
+test('Editing an example keeps the reader’s own cluster, also after Back @desktop', async ({
+  page,
+}) => {
+  await openPlayground(page, 'playground/#cluster=fci-A,B-first');
+  const currentTab = page.locator('.design-chooser [aria-current="true"]');
+  await chooseDesign(page, 'DAG');
+  await page.getByLabel('Witness', { exact: true }).selectOption('third');
+  await expect(page).toHaveURL(/dag-2-2-third$/);
+  await expect(currentTab).toHaveText('DAG');
+  await chooseDesign(page, 'Your own cluster');
+  await expect(page).toHaveURL(/fci-A,B-first$/);
+  await page.goBack();
+  await expect(currentTab).toHaveText('DAG');
+  await chooseDesign(page, 'Your own cluster');
+  await expect(page).toHaveURL(/fci-A,B-first$/);
+
+  await pasteTwoNodesAndDr(page, 'DAG');
+  await expect(currentTab).toHaveText('Your own cluster');
 });
