@@ -1,4 +1,5 @@
 import type * as v from 'valibot';
+import { removeComments } from './articles/text/comments.ts';
 import { listBaseNames, readContentFile, type ContentFolder } from './content-files.ts';
 import { stripFrontMatter, readFrontMatter } from './front-matter.ts';
 import type { Problem } from './problems.ts';
@@ -60,7 +61,7 @@ export function readCollectionEntries<Data>(
         return [];
       }
       const frontMatter = validateYaml(parsed, collection.schema);
-      const body = stripFrontMatter(file.text);
+      const body = removeComments(stripFrontMatter(file.text));
       const text = body.replaceAll(/\s+/g, ' ').trim();
       const firstTextLineIndex = body.split('\n').findIndex((line) => line.trim() !== '');
       const location = { ...parsed.location, line: Math.max(0, firstTextLineIndex) + 1 };

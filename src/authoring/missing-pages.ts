@@ -1,7 +1,7 @@
 // Describes links to pages that do not exist. One deleted article can break dozens of links.
 import { distance } from 'fastest-levenshtein';
 import { didYouMeanIfClose } from '#model/schema';
-import { withoutWarnings, type Problem } from './problems.ts';
+import { withoutWarnings, type BrokenLink, type Problem } from './problems.ts';
 
 /** Unrelated URLs can share most of their characters, so the limit does not grow with the length. */
 const MAX_TYPOS = 3;
@@ -15,6 +15,9 @@ export function explainMissingPage(path: string, pages: readonly string[]): stri
   const hint = didYouMeanIfClose(path, closePages) ?? 'correct or remove the link';
   return `there is no page "${path}"; ${hint}`;
 }
+
+export const isMissingArticle = ({ missingPage = '' }: BrokenLink): boolean =>
+  /^\/articles\/[^/]+\/$/.test(missingPage);
 
 /** Returns a line for each file, such as `Also linked from content/a.md:7, 12`. */
 function describePlaces(links: readonly Problem[], suffix = ''): string[] {

@@ -9,9 +9,14 @@ export interface Problem {
   readonly column: number;
   /** Describes the problem and how to fix it. */
   readonly message: string;
-  /** True for a warning, which does not stop the build. */
+  /** True for advice about a page that is right. A host's build shows its warnings to nobody. */
   readonly isWarning?: boolean;
-  /** True for a warning about a broken link. The importer repairs these as well as link errors. */
+  /**
+   * True for an error that makes a page wrong, but does not prevent rendering it. The preview shows
+   * the page, and in a draft the error is only a warning.
+   */
+  readonly canPreview?: boolean;
+  /** True for a link that the importer should remove. */
   readonly isBrokenLink?: boolean;
   /** For a link to a page that does not exist, the path of that page. */
   readonly missingPage?: string;

@@ -10,9 +10,9 @@ const problemsFor = (text: string, attributes = ''): string[] =>
     articleSource(`${text}\n\n<Simulation scenario="scc-two-nodes" caption="A." ${attributes} />`),
   );
 
-test('a <Reading> without a run is a warning after a <Do> that starts another run', () => {
+test('a <Reading> without a run is an error after a <Do> that starts another run', () => {
   expect(problemsFor(`${MOVE}. It\ntakes ${READING}.`)).toEqual([
-    'a.mdx:9:7: warning: <Reading> uses the default run ("pull-the-plug"), but the preceding <Do> starts "planned-move"; add run="planned-move" or run="pull-the-plug" to <Reading>',
+    'a.mdx:9:7: <Reading> uses the default run ("pull-the-plug"), but the <Do> beside it plays "planned-move"; add run="planned-move" or run="pull-the-plug" to <Reading>',
   ]);
   expect(problemsFor(`${POWER_OFF}: ${READING}.`, 'run="planned-move"')).toEqual([
     expect.stringContaining('the default run ("planned-move")'),
@@ -20,10 +20,17 @@ test('a <Reading> without a run is a warning after a <Do> that starts another ru
 });
 
 test.each([
+  `<Do action="fail Q">Fail the quorum disk</Do>: ${READING}.`,
+  `The outage is ${READING} if you ${MOVE}.`,
+])('the <Reading> in %j is an error', (text) => {
+  expect(problemsFor(text)).toEqual([expect.stringMatching(/\d: <Reading> uses the default run/)]);
+});
+
+test.each([
   `${POWER_OFF}: ${READING}.`,
   `${MOVE}, or ${POWER_OFF}: ${READING}.`,
   `${MOVE}.\n\nA power failure costs ${READING}.`,
   `${MOVE}: <Reading of="outage" run="pull-the-plug" />.`,
-])('%j causes no warning', (text) => {
+])('%j is accepted', (text) => {
   expect(problemsFor(text)).toEqual([]);
 });

@@ -39,12 +39,14 @@ test.each([
   ['<b title={name}>a</b>', /^a\.mdx:8:4: .*"name"/],
   ['export const f = (name) => name;\n\n{name}', /^a\.mdx:10:1: .*"name"/],
   ['export const a = nmae;', /^a\.mdx:8:1: "nmae"/],
-  ['Match a{1,3}.', /^a\.mdx:8:8: warning: .*\\\{/],
-  ['Use {0|1}.', /^a\.mdx:8:5: warning: .*\\\{/],
-  ['Use {2003 | 2008}.', /^a\.mdx:8:5: warning: .*\\\{/],
+  ['Match a{1,3}.', /^a\.mdx:8:8: MDX.*\\\{/],
+  ['Use {0|1}.', /^a\.mdx:8:5: MDX.*\\\{/],
+  ['Use {2003 | 2008}.', /^a\.mdx:8:5: MDX.*\\\{/],
   ["import A from '../components/Mine';\nimport B from './Gone';", /^a\.mdx:9:1: .*Gone/],
   ["import A from '../components/Mine';\nimport B form './B';", /^a\.mdx:9:1: .*JavaScript/],
-  ['Saved on {Date}.', /^a\.mdx:8:10: warning: .*\\\{/],
+  ['Saved on {Date}.', /^a\.mdx:8:10: MDX.*\\\{/],
+  ['Disk {12345678-1234-1234-1234-1234567890e1}.', /^a\.mdx:8:6: MDX.*\\\{/],
+  ['Run find -exec rm {} now.', /^a\.mdx:8:19: MDX.*\\\{/],
   ['Ping <NodeName> now.', /^a\.mdx:8:6: .*\\</],
   ['<Mine client:load />', /^a\.mdx:8:1: .*import/],
   ["import Mine from '../components/Mine';\n\n<Mine client:visble />", /:10:7: .*"client:visible"/],
@@ -59,10 +61,10 @@ test.each([
   expect(problemsIn(text)).toEqual([expect.stringMatching(problem)]);
 });
 
-test('a placeholder in Markdown gets a warning, and HTML does not', () => {
+test('a placeholder in Markdown is an error, and HTML is not', () => {
   const text = 'Ping <servername>, `<other>`, <kbd>A</kbd> and <svg><path d="M0 0" /></svg>.';
   expect(problemsForArticle(articleSource(text), 'a.md')).toEqual([
-    expect.stringMatching(/^a\.md:8:6: warning: <servername>.*backticks/),
+    expect.stringMatching(/^a\.md:8:6: <servername>.*backticks/),
   ]);
 });
 

@@ -6,9 +6,8 @@ const SHARE = String.raw`\\HUB1\FSW`;
 
 describe.each(['a.md', 'a.mdx'])('in %s', (name) => {
   test.each([
-    ['', SHARE],
-    ['> Café — 😀 ', SHARE],
-    ['Open ', String.raw`\\10.0.0.5\c$`],
+    ['', String.raw`\\HUB1`],
+    ['> Café — 😀 ', String.raw`${SHARE}\*.log`],
     ['Open ', String.raw`H:\Profiles\%USERNAME%`],
     ['Exclude ', String.raw`E:\Logs\*.log`],
     ['Exclude ', String.raw`E:\*`],
@@ -17,9 +16,11 @@ describe.each(['a.md', 'a.mdx'])('in %s', (name) => {
     ['Exclude ', String.raw`D:\Données\_old`],
     ['Exclude ', String.raw`%SystemRoot%\*.log`],
     ['Exclude ', String.raw`Mailbox\SG1\*.chk`],
-  ])('%s%s causes a warning', (before, path) => {
+  ])('%s%s is an error', (before, path) => {
     const problems = problemsForArticle(articleSource(`${before}${path}.`), name);
-    expect(problems).toEqual([expect.stringContaining(`:8:${before.length + 1}: warning`)]);
+    expect(problems).toEqual([
+      expect.stringContaining(`:8:${before.length + 1}: Markdown removes`),
+    ]);
     expect(problems[0]).toContain(`\`${path}\``);
   });
 

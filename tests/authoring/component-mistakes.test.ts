@@ -74,10 +74,10 @@ describe('<Parameter>', () => {
     expect(PARAMETER_NAMES.filter((name) => !Number.isFinite(valueOf(name)))).toEqual([]);
   });
 
-  test('<Parameter> gets a warning if it offers choices for a parameter that the scenario does not use', () => {
+  test('<Parameter> is an error if it offers choices for a parameter that the scenario does not use', () => {
     expect(problemsIn(`${SIMULATION}\n\n<Parameter of="leaseTimeout" choices="30s" />`)).toEqual([
       expect.stringMatching(
-        /^a\.mdx:13:30: warning: .* does not use the parameter "leaseTimeout".*; remove "choices"/,
+        /^a\.mdx:13:30: the .* does not use the parameter "leaseTimeout".*; remove "choices"/,
       ),
     ]);
   });
@@ -123,9 +123,9 @@ describe('a <Simulation> question whose scenario had a different default run in 
 });
 
 describe.each(['a.mdx', 'a.md'])('footnotes in %s', (name) => {
-  test('a reference without a definition gets a warning', () => {
+  test('a reference without a definition is an error', () => {
     expect(problemsIn('Größe 🚀.[^a]\nMore text[^x].\n\n[^A]: One.', name)).toEqual([
-      `${name}:9:10: warning: the footnote [^x] is not defined; add a line that starts with "[^x]: ", or write \\[^x] if this is not a footnote`,
+      `${name}:9:10: the footnote [^x] is not defined; add a line that starts with "[^x]: ", or write \\[^x] if this is not a footnote`,
     ]);
   });
 
@@ -135,10 +135,10 @@ describe.each(['a.mdx', 'a.md'])('footnotes in %s', (name) => {
   });
 });
 
-test('a footnote reference in a component’s attribute gets a warning', () => {
+test('a footnote reference in a component’s attribute is an error', () => {
   const text = `${SIMULATION.replace('nodes."', 'nodes.[^a]"')}\n\n<input pattern="[^b]" />\n\n[^a]: A source.`;
   expect(problemsIn(text)).toEqual([
-    'a.mdx:10:3: warning: the footnote reference [^a] will appear as plain text in the "caption" attribute; move the reference to a paragraph',
+    'a.mdx:10:3: the footnote reference [^a] will appear as plain text in the "caption" attribute; move the reference to a paragraph',
   ]);
 });
 
@@ -164,12 +164,12 @@ describe('the ID of a quorum simulation', () => {
 });
 
 describe('a component in a .md article', () => {
-  test('causes a warning that says to rename the file', () => {
+  test('is an error that says to rename the file', () => {
     const problems = problemsIn(`${SIMULATION}\n\n${SENTENCE}`, 'a.md');
     expect(problems.map((problem) => problem.split(' has no effect')[0])).toEqual([
-      'a.md:8:1: warning: <Simulation>',
-      'a.md:13:1: warning: <Do>',
-      'a.md:13:52: warning: <Reading>',
+      'a.md:8:1: <Simulation>',
+      'a.md:13:1: <Do>',
+      'a.md:13:52: <Reading>',
     ]);
     expect(problems[0]).toContain('rename the file to .mdx');
   });
@@ -188,10 +188,10 @@ describe('a component in a .md article', () => {
 test.each([
   ['NODE1; node2', 'the answer "node2" is in both "right" and "wrong"'],
   ['NODE1; Neither node; NODE1', 'the answer "NODE1" appears more than once in the "wrong" list'],
-])('a quiz with a repeated answer in wrong="%s" causes a warning', (wrong, message) => {
+])('a quiz with a repeated answer in wrong="%s" is an error', (wrong, message) => {
   const quiz = `<Predict question="Which?" run="pull-the-plug" right="NODE2" expect="at: 1m, owner: NODE2"\nwrong="${wrong}" />`;
   expect(problemsIn(`${SIMULATION}\n\n${quiz}`)).toEqual([
-    `a.mdx:14:1: warning: ${message}; remove or change the duplicate`,
+    `a.mdx:14:1: ${message}; remove or change the duplicate`,
   ]);
 });
 
@@ -228,11 +228,11 @@ test('a scenario name that is not a valid ID gets a suggestion to add an ID', ()
 });
 
 test.each(['Show', 'YearsQuiz', 'AvailabilityCalculator', 'Uptime', 'Sequence'])(
-  'an element with the lower-case name of the newer component %s gets only a warning',
+  'an element with the lower-case name of the component %s is an error',
   (component) => {
     const name = component.toLowerCase();
     expect(problemsIn(`A <${name}>word</${name}>.`)).toEqual([
-      `a.mdx:8:3: warning: <${name}> is treated as an HTML element; to use the component, write <${component}>`,
+      `a.mdx:8:3: <${name}> is treated as an HTML element; to use the component, write <${component}>`,
     ]);
   },
 );

@@ -42,8 +42,10 @@ test('the site content passes the build check without warnings', { tags: 'conten
 });
 
 test('a build prints its warnings at the end', () => {
-  const content = createTempContent({ 'content/articles/a.md': articleSource('Ping <host>.') });
+  const content = createTempContent({
+    'content/articles/a.md': articleSource('![Rack](https://a.example/rack.png)'),
+  });
   expect(runBuildHooks(authoringIntegration(content))).toEqual([
-    expect.stringContaining('a.md:8:6'),
+    expect.stringContaining('a.md:8:1'),
   ]);
 });

@@ -30,7 +30,7 @@ test('the dev server follows changes to articles, pages and settings', async () 
   await waitForPage('rich', 'Text in MDX.');
 
   writeFileSync(articlePath('plain.md'), article('Plain', 'Second [wording](/missing.pdf).'));
-  await waitForPage('plain', /plain\.md:\d+:\d+: warning.*Second /s);
+  await waitForPage('plain', /plain\.md:\d+:\d+: there is no file.*Second /s);
   writeFileSync(articlePath('rich.mdx'), article('Second title', 'Text in MDX.'));
   await waitForPage('rich', 'Second title');
 

@@ -3,14 +3,17 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RefreshContentOptions } from 'astro';
 import { expect, test, vi } from 'vitest';
-import { textLoader, authoringIntegration, previewWarningsFor } from '#authoring';
+import { textLoader, authoringIntegration, previewProblemsFor, withoutWarnings } from '#authoring';
 import { articleSource, createTempContent } from './support/content.ts';
+
+const untagged = (text?: string): string =>
+  articleSource(text).replace(/^(?:tags|category):.*\n/gm, '');
 
 /** Sets up the integration with a fake dev server. `isIgnored` is called for each refresh request. */
 function startFakeServer(isIgnored: () => boolean) {
   // The project is below a folder named "public", which must not make every file count as content.
   const { root } = createTempContent({
-    'public/site/content/articles/a.mdx': articleSource().replace(/^(?:tags|category):.*\n/gm, ''),
+    'public/site/content/articles/a.mdx': untagged(),
   });
   const content = { root: join(root, 'public/site') };
   const entries = new Set<string>();
@@ -116,10 +119,20 @@ extends: scc-base
 try: [{ id: a, label: A, do: [0s power-off NODE1], expect: [{ at: 5m, owner: NODE1 }] }]`,
   );
   const tag = '<Simulation scenario="mine" caption="Two nodes." />';
-  const warnedFiles = (): string[] => previewWarningsFor(articlePath, tag).map(({ file }) => file);
-  addArticle('b', articleSource(`[A file](/missing.pdf)\n\n${tag}`));
+  const warnedFiles = (): string[] => previewProblemsFor(articlePath, tag).map(({ file }) => file);
+  addArticle('b', untagged(`![Rack](https://a.example/rack.png)\n\n${tag}`));
   await expect.poll(warnedFiles, POLLING).toEqual([articlePath, scenarioPath]);
-  expect(previewWarningsFor('content/articles/a.mdx', 'This is mine.')).toEqual([]);
-  addArticle('b', articleSource(tag));
+  expect(previewProblemsFor('content/articles/a.mdx', 'This is mine.')).toEqual([]);
+  addArticle('b', untagged(tag));
   await expect.poll(warnedFiles, POLLING).toEqual([scenarioPath]);
+});
+
+test('an error that leaves a page readable is listed on the page, without the overlay', async () => {
+  const { addArticle, entries, send } = startFakeServer(() => false);
+  addArticle('b', untagged('Delete *.log and E00*.jrs.'));
+  await expect.poll(() => send.mock.calls, POLLING).toEqual([[{ type: 'full-reload' }]]);
+  expect([...entries]).toContain('b');
+  expect(withoutWarnings(previewProblemsFor('content/articles/b.mdx'))).toMatchObject([
+    { line: 6 },
+  ]);
 });

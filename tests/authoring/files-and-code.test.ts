@@ -29,13 +29,13 @@ test.each([
   ['<a href="/files/Failover.ps1">Script</a>', 'did you mean "/files/failover.ps1"?'],
   ['[Script](/files/backup.ps1)', 'save the file as public/files/backup.ps1'],
   ['[Feed](/tags/unused/feed.xml)', 'there is no file "/tags/unused/feed.xml"'],
-])('the link %s to a missing file gets a warning', (link, hint) => {
+])('the link %s to a missing file is an error', (link, hint) => {
   const problems = problemsIn(link);
-  expect(problems).toEqual([expect.stringMatching(/^a.mdx:8:\d+: warning: /)]);
+  expect(problems).toEqual([expect.stringMatching(/^a.mdx:8:\d+: there is no file/)]);
   expect(problems[0]).toContain(hint);
 });
 
-test.each(['a.md', 'a.mdx'])('an unknown code language gets a warning in %s', (name) => {
+test.each(['a.md', 'a.mdx'])('an unknown code language is reported in %s', (name) => {
   const known = ['', 'text', 'ps1', 'yaml title="a.yaml"'];
   const unknown = ['powershel', 'PowerShell', 'js{1}', 'clusterlog'];
   const text = [...known, ...unknown].map((info) => `~~~${info}\nCode\n~~~\n`).join('\n');
@@ -58,10 +58,10 @@ test.each([
   expect(parseCodeOptions(options).unknown).toEqual(unknown);
 });
 
-test.each(['a.md', 'a.mdx'])('each unknown code block option gets a warning in %s', (name) => {
+test.each(['a.md', 'a.mdx'])('each unknown code block option is reported in %s', (name) => {
   expect(problemsIn('~~~powershell del={1} ins={2} wrap {1}\nOld\nNew\n~~~\n', name)).toEqual([
-    expect.stringMatching(/:8:1: warning: "del=\{1\}" .* "diff"/),
-    expect.stringMatching(/:8:1: warning: "ins=\{2\}" .* "diff"/),
+    expect.stringMatching(/:8:1: "del=\{1\}" .* "diff"/),
+    expect.stringMatching(/:8:1: "ins=\{2\}" .* "diff"/),
     expect.stringMatching(/:8:1: warning: "wrap" (?!.*diff)/),
   ]);
 });

@@ -85,7 +85,7 @@ test.each(['index.mdx', 'index.md'])('reference-style images are checked in %s',
   const text =
     '![a][p] ![b][q] ![c][r] ![d][s] [e][s]\n\n[P]: ./rack.png\n[q]: /missing.png\n[r]: rak.png\n[s]: rack.png';
   expect(checkWithImages(text, name)).toEqual([
-    expect.stringContaining(':11:1: warning: cannot find the image "/missing.png"'),
+    expect.stringContaining(':11:1: cannot find the image "/missing.png"'),
     expect.stringContaining(':12:1: cannot find the image "rak.png"'),
   ]);
 });
@@ -99,11 +99,11 @@ test.each(['index.mdx', 'index.md'])('a link to an image file is checked in %s',
   ]);
 });
 
-test('a footnote in MDX that is only a link or an image is checked, with warnings', () => {
+test('a footnote in MDX that is only a link or an image is checked', () => {
   const text = 'A.[^1][^2][^3]\n\n[^1]: [Docs](/nope/)\n[^2]: ![a](/nope.png)\n[^3]: Ibid.';
   expect(checkWithImages(text)).toEqual([
-    expect.stringContaining('index.mdx:10:7: warning: there is no page "/nope/"'),
-    expect.stringContaining('index.mdx:11:7: warning: cannot find the image "/nope.png"'),
+    expect.stringContaining('index.mdx:10:7: there is no page "/nope/"'),
+    expect.stringContaining('index.mdx:11:7: cannot find the image "/nope.png"'),
   ]);
 });
 
@@ -120,7 +120,7 @@ test.each([
     '<iframe src="https://b.example/1"></iframe>',
     [/warning: .*"frame-src" under "allowedSources"/],
   ],
-  ['<audio src="/b.mp3"></audio>', [/warning: .*public\/b\.mp3/]],
+  ['<audio src="/b.mp3"></audio>', [/\d: cannot find .*public\/b\.mp3/]],
 ])('%s has the problems %s', (text, expected) => {
   const problems = problemsForFiles({
     'content/articles/a.mdx': articleSource(text),

@@ -74,3 +74,13 @@ test('links to drafts share one warning, and a link to a missing article is an e
     expect.stringMatching(/:7:1: there is no page/),
   ]);
 });
+
+test('a failed expectation is an error if pages show the run’s own ending', () => {
+  const file = `title: Mine
+version: 1
+extends: scc-base
+try: [{ id: a, label: x, ending: NODE1 stays., do: [0s power-off NODE1], expect: [{ at: 5m, owner: NODE1 }] }]`;
+  expect(checkContent(contentWithOnly({ 'content/scenarios/mine.yaml': file }))).toMatchObject([
+    { line: 4, isWarning: false },
+  ]);
+});

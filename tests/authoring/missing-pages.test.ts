@@ -20,7 +20,7 @@ test('a missing page is reported once, at its first error, with the other links 
       isWarning,
     ]),
   ).toEqual([
-    ['/about/', 'content/articles/a.mdx', 9, true],
+    ['/about/', 'content/articles/a.mdx', 9, false],
     ['/articles/gone/', 'content/pages/b.md', 4, false],
   ]);
   expect(problems[0]?.message).not.toContain('draft: true');

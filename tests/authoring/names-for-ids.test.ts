@@ -52,10 +52,10 @@ test('names work in scripted runs, expected results, inline actions and focus', 
   expect(problemsFor(scenario, text)).toEqual([]);
 });
 
-test('two servers with one name cause a warning', () => {
+test('two servers with one name is an error', () => {
   expect(
     problemsFor(scenarioWith('nodes: [{ id: NODE1, name: OAK }, { id: NODE2, name: oak }]')),
-  ).toEqual([expect.stringMatching(/warning.*NODE1 and NODE2 are both named/i)]);
+  ).toEqual([expect.stringMatching(/\d: NODE1 and NODE2 are both named/i)]);
 });
 
 test('focus on a part that the design lacks causes a warning', () => {
@@ -99,10 +99,10 @@ test.each([
   expect(problems).not.toContain('NODE');
 });
 
-test('a name that is another server’s ID causes a warning', () => {
+test('a name that is another server’s ID is an error', () => {
   expect(
     problemsFor(scenarioWith('nodes: [{ id: NODE1, name: node2 }, { id: NODE2, name: OAK }]')),
-  ).toEqual([expect.stringMatching(/:4:1: warning.*NODE1.*node2/)]);
+  ).toEqual([expect.stringMatching(/:4:1: NODE1.*node2/)]);
 });
 
 test('"down" is suggested for an offline service', () => {

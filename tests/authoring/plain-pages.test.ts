@@ -41,6 +41,6 @@ test.each([
 
 test.each(['about.mdx', 'about.md.txt', 'team/about.md'])('%s is not ignored silently', (name) => {
   expect(problemsForFiles({ [`content/pages/${name}`]: page() })).toEqual([
-    expect.stringContaining(`${name}:1:1: warning`),
+    expect.stringContaining(`${name}:1:1: a page must`),
   ]);
 });

@@ -140,14 +140,14 @@ test('a link to a deleted article is only a warning', () => {
 
 describe('an unrelated file in content/products', () => {
   test.each(['shoes: [boots]\n', '- id: shoes\n  title: Shoes\n', 'not: [yaml'])(
-    'topics.yaml with %j turns the comparison off, and links to it get only a warning',
+    'topics.yaml with %j turns the comparison off, and links to it are errors',
     (text) => {
       const files = {
         [TOPICS_PATH]: text,
         'content/articles/a.md': articleSource('[a](/products/)'),
       };
       expect(problemsWith(files)).toEqual([
-        expect.stringContaining('warning: there is no page "/products/"'),
+        expect.stringContaining('there is no page "/products/"'),
         expect.stringMatching(/^topics.yaml:1:1: warning: .*no products are published/),
       ]);
       expect(hasProductComparison(createTempContent({ ...FILES, ...files }))).toBe(false);

@@ -43,7 +43,7 @@ test('an action that an earlier action makes possible causes no warning', () => 
 
 test('actions that exceed the limits of a run are reported instead of stopping the check', () => {
   expect(problemsForTag('<Show do="99999d power-off NODE1" />')).toEqual([
-    expect.stringContaining('a.mdx:8:12: warning: these actions cannot be simulated'),
+    expect.stringContaining('a.mdx:8:12: these actions cannot be simulated'),
   ]);
 });
 

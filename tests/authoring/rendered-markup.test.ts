@@ -43,10 +43,10 @@ test.each([
 test.each([
   ['a.md', 'quorum-'],
   ['a.mdx', 'quorum-a'],
-])('in %s, a link to #%s, which omits the footnote number, is only a warning', (name, anchor) => {
+])('in %s, a link to #%s, which omits the footnote number, is an error', (name, anchor) => {
   const text = `## Quorum [^a]\n\n[Link](#${anchor})\n\n[^a]: One two.`;
   expect(problemsForArticle(articleSource(text), name)).toEqual([
-    expect.stringMatching(/:10:1: warning: this article has no anchor .*quorum-1/),
+    expect.stringMatching(/:10:1: this article has no anchor .*quorum-1/),
   ]);
 });
 
@@ -78,7 +78,7 @@ test('a problem below adjacent notes has its line number in the source file', ()
   const text = '!!! note\n    a\n!!! note\n    [b](#b)\n:::tip\nc';
   expect(problemsForArticle(articleSource(text))).toEqual([
     expect.stringContaining('a.mdx:11:5: '),
-    expect.stringContaining('a.mdx:12:1: warning: this note is not closed'),
+    expect.stringContaining('a.mdx:12:1: this note is not closed'),
   ]);
 });
 
@@ -87,12 +87,6 @@ test('Markdown after a self-closing tag that spans two lines is still rendered',
   const html = await htmlOf(preprocessArticle({ path: 'a.md', text }, 'a').text);
   expect(html).toContain('<strong>this</strong>');
   expect(html).toContain('The source.');
-});
-
-test('a broken link whose query ends like a file name gets only a warning', () => {
-  expect(problemsForArticle(articleSource('[Report](/download?file=report.pdf)'))).toEqual([
-    expect.stringContaining('warning: there is no page "/download"'),
-  ]);
 });
 
 test.each([

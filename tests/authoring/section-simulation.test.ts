@@ -14,8 +14,8 @@ test.each([
   [0, ['## Between', READING, '## Second', SECOND]],
   [0, [SECOND, 'It takes <Reading of="outage" simulation="scc-two-nodes" />.']],
   [0, [SECOND, 'It takes <Reading of="outage" scenario="ccr" />.']],
-])('%i warnings about the default simulation in %j', (length, blocks) => {
+])('%i errors about the default simulation in %j', (length, blocks) => {
   expect(problemsForArticle(articleSource([FIRST, ...blocks].join('\n\n')))).toEqual(
-    Array.from({ length }, () => expect.stringMatching(/warning: .*simulation="ccr"/)),
+    Array.from({ length }, () => expect.stringMatching(/\d: <.*simulation="ccr"/)),
   );
 });

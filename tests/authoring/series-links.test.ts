@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { checkContent } from '#authoring';
+import { checkContent, withoutWarnings } from '#authoring';
 import { articleSource, createTempContent } from './support/content.ts';
 
 test.each([
   ['/playground/', []],
-  ['/series/deleted/', [{ line: 4, isWarning: true }]],
+  ['/series/deleted/', [{ line: 4, missingPage: '/series/deleted/' }]],
 ])('a series whose next step is %s has the problems %j', (url, expected) => {
   const content = createTempContent({
     'content/articles/a.mdx': articleSource(),
@@ -14,5 +14,5 @@ parts: [{ title: First, description: A part., picture: quorum }]
 next: { title: Next, description: A step., url: ${url} }
 `,
   });
-  expect(checkContent(content)).toMatchObject(expected);
+  expect(withoutWarnings(checkContent(content))).toMatchObject(expected);
 });

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { formatProblem } from '#authoring';
 import { preprocessArticle } from '../../src/authoring/articles/files.ts';
-import { silentChangeWarnings } from '../../src/authoring/articles/silent-changes/index.ts';
+import { silentChangeProblems } from '../../src/authoring/articles/silent-changes/index.ts';
 import { articleSource, problemsForArticle } from './support/content.ts';
 
 const TABLE = '| Task | Command |\n| --- | --- |\n';
 
 describe.each(['a.md', 'a.mdx'])('in %s', (path) => {
-  const warningsFor = (text: string): string[] =>
-    silentChangeWarnings(preprocessArticle({ path, text: articleSource(text) }, 'a')).map(
+  const errorsFor = (text: string): string[] =>
+    silentChangeProblems(preprocessArticle({ path, text: articleSource(text) }, 'a')).map(
       formatProblem,
     );
-  const expectOneWarning = (text: string, position: string, fix: string): void => {
-    const warnings = warningsFor(text);
-    expect(warnings).toEqual([expect.stringContaining(`${path}:${position}: warning`)]);
-    expect(warnings[0]).toContain(fix);
+  const expectOneError = (text: string, position: string, fix: string): void => {
+    const errors = errorsFor(text);
+    expect(errors).toEqual([expect.stringMatching(`^${path}:${position}: (?!warning)`)]);
+    expect(errors[0]).toContain(fix);
   };
 
   test.each([
@@ -24,12 +24,11 @@ describe.each(['a.md', 'a.mdx'])('in %s', (path) => {
     [`${TABLE}| Choose | on | off |`, '10:15'],
     [`:::note\n${TABLE}| Choose | on | off |\n:::`, '11:15'],
     ['| Task | `a | b` |\n| --- | --- |\n| 1 | 2 |', '8:1'],
-  ])('the pipe in the table %j causes a warning at %s', (text, position) => {
-    expectOneWarning(text, position, '\\|');
+  ])('the pipe in the table %j causes an error at %s', (text, position) => {
+    expectOneError(text, position, '\\|');
   });
 
   test.each([
-    ['0.99*0.98*0.97', '*'],
     ['rate*time*size', '*'],
     ['(a)*(b)*(c)', '*'],
     ['2**10 or 2**20', '*'],
@@ -39,20 +38,20 @@ describe.each(['a.md', 'a.mdx'])('in %s', (path) => {
     ['10.0.*.*', '*'],
     ['/var/*/logs/*', '*'],
     ['Get-*Cluster*', '*'],
-    ['5~10 or 20~30', '~'],
+    ['a~b or c~d', '~'],
     ['__init__.py', '_'],
     ['$_.Name or $_.Size', '_'],
-  ])('%s causes a warning about %s, unless it is escaped or in backticks', (text, symbol) => {
-    expectOneWarning(`See ${text} now.`, `8:${text.indexOf(symbol) + 5}`, `\\${symbol}`);
-    expect(warningsFor(`See \`${text}\` now.`)).toEqual([]);
-    expect(warningsFor(`See ${text.replaceAll(symbol, `\\${symbol}`)} now.`)).toEqual([]);
+  ])('%s causes an error about %s, unless it is escaped or in backticks', (text, symbol) => {
+    expectOneError(`See ${text} now.`, `8:${text.indexOf(symbol) + 5}`, `\\${symbol}`);
+    expect(errorsFor(`See \`${text}\` now.`)).toEqual([]);
+    expect(errorsFor(`See ${text.replaceAll(symbol, `\\${symbol}`)} now.`)).toEqual([]);
   });
 
   test('the only fix offered for the tildes in a Windows path is backticks', () => {
     const shortPath = String.raw`C:\PROGRA~1\BACKUP~1`;
-    expectOneWarning(shortPath, '8:10', shortPath);
-    expect(warningsFor(shortPath).join()).not.toContain('\\~');
-    expect(warningsFor(`\`${shortPath}\``)).toEqual([]);
+    expectOneError(shortPath, '8:10', shortPath);
+    expect(errorsFor(shortPath).join()).not.toContain('\\~');
+    expect(errorsFor(`\`${shortPath}\``)).toEqual([]);
   });
 
   test.each([
@@ -62,8 +61,8 @@ describe.each(['a.md', 'a.mdx'])('in %s', (path) => {
     ['[Plan](/Site plan.pdf)', '[Plan](/Site%20plan.pdf)'],
     ['[Plan](https://a.example/Site plan)', '[Plan](https://a.example/Site%20plan)'],
     ['[rack]: Rack photo.png', '[rack]: Rack%20photo.png'],
-  ])('%s causes a warning that suggests %s', (text, fix) => {
-    expectOneWarning(text, '8:1', fix);
+  ])('%s causes an error that suggests %s', (text, fix) => {
+    expectOneError(text, '8:1', fix);
   });
 
   test.each([
@@ -76,13 +75,13 @@ describe.each(['a.md', 'a.mdx'])('in %s', (path) => {
     '![Rack](Rack%20photo.png "A b") ![Rack](<Rack photo.png>) `![a](b c.png)` \\![a](b%20c.png)',
     'See [1](the first note), items[0](a, b) and \\[a](b c.png).\n\n[^1]: See the file notes.txt',
   ])('%j is accepted', (text) => {
-    expect(warningsFor(text)).toEqual([]);
+    expect(errorsFor(text)).toEqual([]);
   });
 
-  test('the content check reports these changes as warnings, so the article still builds', () => {
-    const text = `${TABLE}| a | b | c |\n\n2*3*4\n\n![Rack](Rack photo.png)`;
+  test('the content check reports these changes as errors', () => {
+    const text = `${TABLE}| a | b | c |\n\na*b*c\n\n![Rack](Rack photo.png)`;
     expect(problemsForArticle(articleSource(text), path)).toEqual(
-      [10, 12, 14].map((line) => expect.stringMatching(`^${path}:${line}:\\d+: warning`)),
+      [10, 12, 14].map((line) => expect.stringMatching(`^${path}:${line}:\\d+: (?!warning)`)),
     );
   });
 });

@@ -19,10 +19,10 @@ test.each([
 });
 
 test.each(['/two-nodes.mdx', '/content/articles/two-nodes.mdx'])(
-  'a link to %s is a warning that suggests the article’s URL',
+  'a link to %s is an error that suggests the article’s URL',
   (url) => {
     expect(problemsForLink(url)).toEqual([
-      expect.stringMatching(/:8:1: warning: .*"\/articles\/two-nodes\/"$/),
+      expect.stringMatching(/:8:1: ".*"\/articles\/two-nodes\/"$/),
     ]);
   },
 );

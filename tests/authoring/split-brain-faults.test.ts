@@ -21,9 +21,9 @@ test.each([
     'there is no recovery to show',
   ],
   ['keepalived', 'does="cut" setting="on"', 'does not support setting="on"'],
-])('<Fault> for %s with %s is a warning', (product, attributes, message) => {
+])('<Fault> for %s with %s is an error', (product, attributes, message) => {
   const problems = problemsForFault(product, attributes);
-  expect(problems).toEqual([expect.stringMatching(/^a\.mdx:8:\d+: warning: /)]);
+  expect(problems).toEqual([expect.stringMatching(/^a\.mdx:8:\d+: the /)]);
   expect(problems[0]).toContain(message);
 });
 

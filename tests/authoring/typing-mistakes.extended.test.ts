@@ -123,14 +123,14 @@ describe('error messages for typing mistakes', () => {
   );
 });
 
-test('a .yml scenario is loaded, but is ignored with a warning if a .yaml file has the same name', () => {
+test('a .yml scenario is loaded, but is an error if a .yaml file has the same name', () => {
   const files = {
     'content/scenarios/small.yml': scenario,
     'content/articles/a.mdx': articleSource(simulation),
   };
   expect(problemsForFiles(files)).toEqual([]);
   expect(problemsForFiles({ ...files, [path]: scenario })).toEqual([
-    'content/scenarios/small.yml:1:1: warning: this file is ignored because small.yaml is used instead; keep only one of the two files',
+    'content/scenarios/small.yml:1:1: this file is ignored because small.yaml is used instead; keep only one of the two files',
   ]);
 });
 
@@ -169,10 +169,10 @@ describe('pasted or unusually saved files', () => {
   });
 });
 
-test('a second override of an inherited item causes a warning', () => {
+test('a second override of an inherited item is an error', () => {
   const text = `${scenario.trimEnd()}\nnetworks:\n  - id: public\n  - id: public\n`;
   const line = text.trimEnd().split('\n').length;
   expect(problemsForFiles({ [path]: text })).toEqual([
-    `${path}:${line}:9: warning: this entry is ignored because an earlier entry has the ID "public"; combine the two entries or choose another ID`,
+    `${path}:${line}:9: this entry is ignored because an earlier entry has the ID "public"; combine the two entries or choose another ID`,
   ]);
 });

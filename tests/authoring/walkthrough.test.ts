@@ -57,11 +57,11 @@ test.each([
   [['from="3m" at="3m"', 'at="3m"', 'from="4m"'], /^$/],
   [['from="0s"', 'from="0s" at="1m"'], /^$/],
   [['from="2m" at="3m"'], /^$/],
-  [['from="3m" at="4m"'], /:10:29: warning.*restart YORK-A.*at="239s"/],
-  [['from="3m"', 'from="4m"'], /:10:19: warning.*at="239s"/],
-  [['at="4m"', 'from="4m"'], /:10:19: warning.*at="239s"/],
-  [['from="1m" at="2m"'], /:10:19: warning.*from="3m" \(pause-node YORK-A/],
-])('steps with the times %j give the warning %s', (times, warning) => {
+  [['from="3m" at="4m"'], /:10:29: the diagram.*restart YORK-A.*at="239s"/],
+  [['from="3m"', 'from="4m"'], /:10:19: the diagram.*at="239s"/],
+  [['at="4m"', 'from="4m"'], /:10:19: the diagram.*at="239s"/],
+  [['from="1m" at="2m"'], /:10:19: Simulate.*from="3m" \(pause-node YORK-A/],
+])('steps with the times %j give the error %s', (times, error) => {
   const tags = [
     '<Walkthrough scenario="york" title="x" says="x" />',
     ...times.map((time) => `<Step run="patch" ${time} says="x" />`),
@@ -71,5 +71,5 @@ test.each([
       'content/scenarios/york.yaml': YORK,
       'content/articles/a.mdx': articleSource(tags.join('\n\n')),
     }).join(),
-  ).toMatch(warning);
+  ).toMatch(error);
 });

@@ -85,14 +85,30 @@ test.each(['title: A\nversion 1\nx: 2\n', 'title: A\n nodes:\n  - id: A\n'])(
   },
 );
 
-test('an unquoted value that is cut at "#" causes a warning', () => {
+test('an unquoted value that is cut at "#" is an error', () => {
   expect(problemsWithTitle('Outage #2 explained')).toEqual([
-    `a.mdx:2:8: warning: YAML reads "#2 explained" as a comment, so the value is only "Outage"; put the whole value in quotes, as in 'Outage #2 explained', or add a space after "#" if you intended a comment`,
+    `a.mdx:2:8: YAML reads "#2 explained" as a comment, so the value is only "Outage"; put the whole value in quotes, as in 'Outage #2 explained', or add a space after "#" if you intended a comment`,
   ]);
 });
 
 test.each(["'Outage #2'", 'Outage # draft', 'C# clusters', "'Outage' #draft"])(
-  'the "#" in the title %s causes no warning',
+  'the "#" in the title %s is accepted',
+  (title) => {
+    expect(problemsWithTitle(title)).toEqual([]);
+  },
+);
+
+test.each([
+  [String.raw`"C:\temp is full"`, /single quotes/],
+  [String.raw`"Log on as YORK\admin"`, /single quotes/],
+  ['Outage <!-- ask legal -->', /would be published/],
+])('the title %s is an error, because it would not be published as meant', (title, fix) => {
+  expect(problemsWithTitle(title)).toEqual([expect.stringMatching(/^a\.mdx:2:8: (?!warning)/)]);
+  expect(problemsWithTitle(title)[0]).toMatch(fix);
+});
+
+test.each([String.raw`'C:\temp'`, String.raw`"C:\\temp and \"YORK\\admin\""`])(
+  'the backslashes in the title %s are accepted',
   (title) => {
     expect(problemsWithTitle(title)).toEqual([]);
   },

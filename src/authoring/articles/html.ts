@@ -51,7 +51,11 @@ export function findOpeningTags(node: MdxNode): Tag[] {
   const attributes = (node.attributes ?? [])
     // A computed URL is not known until the page is rendered.
     .filter(({ name, value }) => name !== 'src' || typeof value === 'string')
-    .map(({ name = '', value }) => [name, typeof value === 'string' ? value : ''] as const);
+    .map(({ name = '', value }) => {
+      // Of the computed values, only a style's source is of use to a check.
+      const text = typeof value === 'object' ? name === 'style' && value?.value : value;
+      return [name, text || ''] as const;
+    });
   const name = node.name ?? '';
   const { position } = node;
   return [{ name, writtenName: name, isClosing: false, attributes: new Map(attributes), position }];
@@ -61,7 +65,12 @@ export function findOpeningTags(node: MdxNode): Tag[] {
 export function findUnclosedTag(tree: MdxNode, name: string): Tag | undefined {
   const htmlNodes = [...walk(tree)].filter(({ type }) => type === 'html');
   const tags = htmlNodes.flatMap(parseHtmlTags).filter((tag) => tag.name === name);
-  return tags.slice(tags.findLastIndex(({ isClosing }) => isClosing) + 1)[0];
+  const open: Tag[] = [];
+  for (const tag of tags) {
+    if (tag.isClosing) open.pop();
+    else open.push(tag);
+  }
+  return open[0];
 }
 
 /** Returns the anchors that the author defined in HTML, such as `<span id="…">`. */

@@ -45,7 +45,7 @@ export function noteProblems(file: ArticleFile, tree: MdxNode | null): Problem[]
     line,
     column: 1,
     message: 'this note is not closed; add ::: on its own line after the note',
-    isWarning: true,
+    canPreview: true,
   }));
   const unknownNotes = [...(tree ? walk(tree) : [])].flatMap((node) =>
     (node.children ?? []).flatMap((child) => {
@@ -53,33 +53,39 @@ export function noteProblems(file: ArticleFile, tree: MdxNode | null): Problem[]
       const message = unknownNoteMessage(child, node.type === 'blockquote');
       return message === undefined
         ? []
-        : [{ ...locationOfNode(file, child), message, isWarning: true }];
+        : [{ ...locationOfNode(file, child), message, canPreview: true }];
     }),
   );
   const merged = (tree ? mergedNoteLines(tree) : []).map((line) => ({
     ...locationOfNode(file, { position: { start: { line, column: 1 } } }),
     message:
       'this note will appear as part of the note or quotation above it; add a blank line before the note',
-    isWarning: true,
+    canPreview: true,
   }));
   return [...unclosed, ...unknownNotes, ...merged];
 }
 
-/** Matches HTML comments and elements whose content is not displayed as text. */
+export const commentProblems = (file: ArticleFile): Problem[] =>
+  file.commentErrors.map(({ message, ...start }) => ({
+    ...locationOfNode(file, { position: { start } }),
+    message,
+    canPreview: true,
+  }));
+
+/** Matches the elements whose content is not displayed as text, or only on request. */
 const HIDING_TAG =
-  /<(?:audio|canvas|iframe|noscript|object|script|select|style|svg|template|textarea|title|video|xmp|!--)/i;
+  /<(?:audio|canvas|details|dialog|iframe|noscript|object|script|select|style|svg|template|textarea|title|video|xmp)\b/i;
 /** A marker appended to an article to test whether the end of the text is visible. */
 const END_MARKER = '\uE002';
 
 function elementsAroundMarker(node: HastNode): string[] | undefined {
-  if (node.type === 'comment') return node.value.includes(END_MARKER) ? ['!--'] : undefined;
   if ('value' in node) return String(node.value).includes(END_MARKER) ? [] : undefined;
   if (!('children' in node)) return undefined;
   const found = node.children.map(elementsAroundMarker).find((names) => names !== undefined);
   return found && node.type === 'element' ? [node.tagName, ...found] : found;
 }
 
-/** Reports an unclosed element or comment that hides the rest of a Markdown article. */
+/** Reports an unclosed element that hides the rest of a Markdown article. */
 export function unclosedTagProblems(file: ArticleFile, tree: MdxNode): Problem[] {
   if (file.format !== 'md' || !HIDING_TAG.test(file.text)) return [];
   const text = `${stripFrontMatter(file.text)}\n\n${END_MARKER}\n`;
@@ -87,15 +93,11 @@ export function unclosedTagProblems(file: ArticleFile, tree: MdxNode): Problem[]
     markdownToHast(text, parserOptions({ frontmatter: false, rawHtml: true })),
   );
   const name = names?.find((each) => HIDING_TAG.test(`<${each}`));
-  if (name === undefined) return [];
-  const isComment = name === '!--';
-  const unclosedNode = isComment
-    ? [...walk(tree)].findLast(({ type, value }) => type === 'html' && value?.includes('<!--'))
-    : findUnclosedTag(tree, name);
+  if (name === undefined || file.commentErrors.length > 0) return [];
+  const unclosedNode = findUnclosedTag(tree, name);
   // An unclosed tag on the last line is harmless if there are no footnotes for it to hide.
   const linesBelow = file.text.split('\n').slice(unclosedNode?.position?.start.line);
   if (linesBelow.join('').trim() === '' && !file.text.includes('[^')) return [];
-  const [subject, closingTag] = isComment ? ['this comment', '-->'] : [`<${name}>`, `</${name}>`];
-  const message = `${subject} is not closed, so it hides the rest of the article; close it with ${closingTag}`;
-  return [{ ...locationOfNode(file, unclosedNode ?? {}), message }];
+  const message = `<${name}> is not closed, so it hides the rest of the article; close it with </${name}>, or put a placeholder in backticks`;
+  return [{ ...locationOfNode(file, unclosedNode ?? {}), message, canPreview: true }];
 }

@@ -41,8 +41,6 @@ export interface ProductComparison {
   /** Maps the path of each page to its anchors, including the pages of invalid product files. */
   readonly pages: ReadonlyMap<string, readonly string[]>;
   readonly articleLinks: readonly ArticleLink[];
-  /** True if the folder has unrelated files, which may have replaced the supplied ones. */
-  readonly hasUnrelatedFiles: boolean;
   readonly problems: readonly Problem[];
 }
 
@@ -169,7 +167,6 @@ const NO_COMPARISON: ProductComparison = {
   products: [],
   pages: new Map(),
   articleLinks: [],
-  hasUnrelatedFiles: false,
   problems: [],
 };
 
@@ -213,15 +210,14 @@ export function readProductComparison(
   content: ContentFolder = locateProjectContent(),
 ): ProductComparison {
   const { sources, warnings } = readFolder(content);
-  const hasUnrelatedFiles = warnings.length > 0;
   const slugs = [...sources.keys()].filter((name) => name !== TOPICS_NAME);
   const topicsSource = sources.get(TOPICS_NAME);
   if (slugs.length === 0 || (!topicsSource && readContentFile(content, TOPICS_FILE)))
-    return { ...NO_COMPARISON, hasUnrelatedFiles, problems: warnings };
+    return { ...NO_COMPARISON, problems: warnings };
   if (!topicsSource) {
     const message = `the products are not published because ${TOPICS_FILE} is missing; create it with a list of topics`;
     const problems = [...warnings, asWarning({ ...startOfFile(FOLDER), message })];
-    return { ...NO_COMPARISON, hasUnrelatedFiles, problems };
+    return { ...NO_COMPARISON, problems };
   }
   const topicsFile = validateYaml(
     parseYaml(topicsSource),
@@ -245,7 +241,6 @@ export function readProductComparison(
       ...simulationLinks(topicsFile),
       ...files.flatMap(({ file }) => procedureLinks(file)),
     ],
-    hasUnrelatedFiles,
     problems: [
       ...warnings,
       ...topicsFile.problems,

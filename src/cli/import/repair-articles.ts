@@ -1,7 +1,7 @@
 // Runs the content check on the new articles, and changes each one that would stop the build.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkContent, type Problem } from '#authoring';
+import { checkContent, withoutWarnings, type Problem } from '#authoring';
 import { BROKEN_LINK_MESSAGE } from './text/convert.ts';
 import { fenced, neutraliseCode } from './text/neutralise-code.ts';
 import { rewriteLinksAndImages } from './text/rewrite-links.ts';
@@ -33,7 +33,7 @@ function removeBrokenLinks(
   problems: readonly Problem[],
 ): ImportReportEntry[] {
   const entries: ImportReportEntry[] = [];
-  const errors = problems.filter(({ isWarning, isBrokenLink }) => isBrokenLink ?? !isWarning);
+  const errors = problems.filter(({ isBrokenLink }) => isBrokenLink);
   const messages = new Map(
     errors.map(({ line, column, message }) => [`${line}:${column}`, message]),
   );
@@ -74,12 +74,20 @@ function toReportEntry({ file, line, message }: Problem): ImportReportEntry {
   };
 }
 
-/** Turns an article that has an error into a draft that builds. */
-function quoteAsDraft(root: string, { file, message }: Problem): ImportReportEntry {
+/** Turns an article that has errors into a draft that builds. */
+function saveAsDraft(root: string, file: string, errors: readonly Problem[]): ImportReportEntry[] {
   const article = readFileSync(join(root, file), 'utf8');
   const frontMatter = frontMatterOf(article);
-  save(join(root, file), frontMatter, fenced(article.slice(frontMatter.length + 1, -1)), true);
-  return { message: QUOTED_MESSAGE, detail: message, location: file, makesDraft: true };
+  const body = article.slice(frontMatter.length + 1, -1);
+  const fatal = errors.find(({ canPreview }) => !canPreview);
+  save(join(root, file), frontMatter, fatal ? fenced(body) : body, true);
+  if (fatal)
+    return [{ message: QUOTED_MESSAGE, detail: fatal.message, location: file, makesDraft: true }];
+  // The new "draft" key moves the text down by one line.
+  return errors.map((error) => ({
+    ...toReportEntry({ ...error, line: error.line + 1 }),
+    makesDraft: true,
+  }));
 }
 
 /** Repairs the articles at these paths, and returns the changes and the content check's advice. */
@@ -92,8 +100,8 @@ export function repairArticles(root: string, paths: ReadonlySet<string>): Import
   const linkEntries = found.flatMap(([path, problems]) => removeBrokenLinks(root, path, problems));
   const otherEntries = (linkEntries.length > 0 ? problemsByPath() : found).flatMap(
     ([path, problems]) => {
-      const error = problems.find(({ isWarning }) => !isWarning);
-      if (error) return quoteAsDraft(root, error);
+      const errors = withoutWarnings(problems);
+      if (errors.length > 0) return saveAsDraft(root, path, errors);
       // Advice such as copying a file to `public` applies only once the article is published.
       return isDraft(join(root, path)) ? [] : problems.map(toReportEntry);
     },

@@ -17,10 +17,10 @@ function replaceUrlsInTag(tag: string, link: (url: string) => string): string {
   );
 }
 
-/** Replaces the URLs in all tags of raw HTML, except inside comments. */
+/** Replaces the URLs in all tags of raw HTML, and removes its comments. */
 export function replaceUrlsInHtml(html: string, link: (url: string) => string): string {
   return html.replace(COMMENT_OR_TAG, (tag, slash: string | undefined) =>
-    slash === '' ? replaceUrlsInTag(tag, link) : tag,
+    slash === undefined ? '' : replaceUrlsInTag(tag, link),
   );
 }
 

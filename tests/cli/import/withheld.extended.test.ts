@@ -189,6 +189,15 @@ test.each([
   expect(output).toContain('(all in draft status)');
 });
 
+test('a post that Markdown would change is a draft with its text as it was', () => {
+  const text = 'Delete *.log and E00*.jrs.';
+  const { read, report } = importFixture({ 'one.md': post(text) });
+  const lines = read('one.md').split('\n');
+  expect(isDraft(read('one.md'))).toBe(true);
+  expect(lines.slice(-3)).toEqual(['', text, '']);
+  expect(reasonsIn(report)).toContain(`one.md:${lines.indexOf(text) + 1}`);
+});
+
 test('a post that needs only advice is published', () => {
   const { read, report } = importFixture({
     ...files,

@@ -46,9 +46,9 @@ test.each([
   expect(exported(text, 'mdx')).toBe(expected);
 });
 
-test('the export handles unquoted attributes and leaves HTML comments unchanged', () => {
+test('the export handles unquoted attributes and removes HTML comments', () => {
   expect(exported('<!-- <img src="r.png"> --><IMG SRC=r.png><a href=/a/>a</a>', 'md')).toBe(
-    '<!-- <img src="r.png"> --><a href="./">Image</a><a href=../a/>a</a>',
+    '<a href="./">Image</a><a href=../a/>a</a>',
   );
 });
 

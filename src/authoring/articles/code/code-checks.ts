@@ -9,8 +9,9 @@ import { footnotesMissingFrom } from '../links/footnotes.ts';
 import { isJsxElement, locationOfNode, walk, type MdxAttribute, type MdxNode } from '../mdx.ts';
 import type { ArticleFile } from '../types.ts';
 
-/** Valid JavaScript that is nearly always prose, such as `{0}`, `{1,3}`, `{1-5}`, `{0|1}` or `{Date}`. */
-const PLACEHOLDER = /^\s*(?:\d+(?:(?:-|, ?)\d+)*|[\d.]+(?:\s*\|\s*[\d.]+)+|\w+(?:\|\w+)*)\s*$/;
+/** Valid JavaScript that is nearly always prose, such as `{}`, `{0}`, `{1,3}`, `{0|1}`, `{Date}` or a GUID. */
+const PLACEHOLDER =
+  /^(?:|\s*(?:\d[\de.]*(?:(?:-|, ?)\d[\de.]*)*|[\d.]+(?:\s*\|\s*[\d.]+)+|\w+(?:\|\w+)*)\s*)$/i;
 /** The names that Astro defines in every MDX file, apart from `frontmatter` and `props`. */
 const ASTRO_NAMES = new Set(['Fragment', 'file', 'getHeadings', 'url']);
 const ESCAPE_ADVICE = 'write \\{ for a literal brace';
@@ -23,7 +24,8 @@ interface Code {
 function codeIn(node: MdxNode, ownNames: readonly string[]): Code[] {
   const name = node.name ?? '';
   if (node.type === 'mdxjsEsm') return [{ node, source: node.value ?? '' }];
-  if (isExpression(node)) return [{ node, source: `{${node.value}}` }];
+  if (isExpression(node) || (node.type === 'mdxTextExpression' && node.value === ''))
+    return [{ node, source: `{${node.value}}` }];
   if (!isJsxElement(node)) return [];
   // The attributes of a built-in component have their own checks, and must be text.
   if (name in MDX_COMPONENTS && !ownNames.includes(name)) return [];
@@ -80,7 +82,7 @@ export function codeProblems(file: ArticleFile, tree: MdxNode, content?: Content
     const isInText = code.node.type.endsWith('Expression');
     if (isInText && PLACEHOLDER.test(text) && !defined.has(text.trim())) {
       const message = `MDX reads ${code.source} as JavaScript, and does not show the braces; ${ESCAPE_ADVICE}`;
-      return [{ ...location, message, isWarning: true }];
+      return [{ ...location, message, canPreview: true }];
     }
     if (!content) return [];
     return importPaths.flatMap((path) =>

@@ -30,20 +30,24 @@ export function parseCodeOptions(text: string): CodeOptions {
   };
 }
 
+/** Without this option, a line to remove would look like a line to keep. */
+const marksChanges = (option: string): boolean => /^(?:del|ins)=/.test(option);
+
 const hintFor = (option: string): string =>
-  /^(?:del|ins)=/.test(option)
+  marksChanges(option)
     ? 'use a "diff" block, and start each removed line with - and each added line with +'
     : 'remove it, or use title="…" for a title and one list such as {1,3-4} to highlight lines';
 
-/** Warns about each option of a code block that has no effect. */
-export function codeOptionWarnings(tree: MdxNode, file: ArticleFile): Problem[] {
+/** Reports each option of a code block that has no effect. */
+export function codeOptionProblems(tree: MdxNode, file: ArticleFile): Problem[] {
   return [...walk(tree)]
     .filter(({ type }) => type === 'code')
     .flatMap((node) =>
       parseCodeOptions(node.meta ?? '').unknown.map((option) => ({
         ...locationOfNode(file, node),
         message: `"${option}" is not a known code block option, so it is ignored; ${hintFor(option)}`,
-        isWarning: true,
+        isWarning: !marksChanges(option),
+        canPreview: true,
       })),
     );
 }

@@ -7,7 +7,7 @@ import type { ArticleFile } from '../types.ts';
 
 const FOOTNOTE_REFERENCE = /(?<!\\)\[\^([^\s[\]]+)\]/g;
 
-/** Warns about references to undefined footnotes, which the parser leaves as ordinary text. */
+/** Reports references to undefined footnotes, which the parser leaves as ordinary text. */
 export function footnoteProblems(file: ArticleFile): Problem[] {
   const body = stripFrontMatter(file.text);
   const tree = body.includes('[^') ? tryParseMarkdownOrMdx(body, file.format) : undefined;
@@ -20,12 +20,12 @@ export function footnoteProblems(file: ArticleFile): Problem[] {
     return [...references].map(({ index, 0: reference }) => ({
       ...locationOfNode(file, { position: { start: offsetToLineAndColumn(body, from + index) } }),
       message: `the footnote ${reference} is not defined; add a line that starts with "${reference}: ", or write \\${reference} if this is not a footnote`,
-      isWarning: true,
+      canPreview: true,
     }));
   });
 }
 
-/** Warns about footnote references in component attributes, which are not parsed as Markdown. */
+/** Reports footnote references in component attributes, which are not parsed as Markdown. */
 export function attributeFootnoteProblems(file: ArticleFile, tree: MdxNode): Problem[] {
   const attributes = [...walk(tree)]
     .filter((node) => isJsxElement(node) && /^[A-Z]/.test(node.name ?? ''))
@@ -36,7 +36,7 @@ export function attributeFootnoteProblems(file: ArticleFile, tree: MdxNode): Pro
     return references.map((reference) => ({
       ...locationOfNode(file, attribute),
       message: `the footnote reference ${reference} will appear as plain text in the "${name}" attribute; move the reference to a paragraph`,
-      isWarning: true,
+      canPreview: true,
     }));
   });
 }
@@ -56,22 +56,10 @@ export function footnotesMissingFrom(tree: MdxNode, file: ArticleFile): MdxNode[
   );
 }
 
-/**
- * Runs a check on an article's tree and on the footnotes that the tree lacks. Earlier releases did
- * not check those footnotes, so their problems are only warnings.
- */
+/** Runs a check on an article's tree and on the footnotes that the tree lacks. */
 export function problemsIncludingFootnotes(
   { file, tree }: { readonly file: ArticleFile; readonly tree: MdxNode | null },
   check: (node: MdxNode) => Problem[],
 ): Problem[] {
-  if (!tree) return [];
-  const problems = check(tree);
-  const warnings = footnotesMissingFrom(tree, file)
-    .flatMap(check)
-    .filter(
-      ({ line, column }) =>
-        !problems.some((problem) => problem.line === line && problem.column === column),
-    )
-    .map((problem) => ({ ...problem, isWarning: true }));
-  return [...problems, ...warnings];
+  return tree ? [tree, ...footnotesMissingFrom(tree, file)].flatMap(check) : [];
 }

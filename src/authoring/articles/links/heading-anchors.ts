@@ -1,7 +1,7 @@
 import Slugger from 'github-slugger';
 import { htmlToHast, markdownToHast, mdxToHast, type HastNode } from 'satteri';
 import { stripFrontMatter } from '../../front-matter.ts';
-import { plainTextOfNode, walk, type MdxNode } from '../mdx.ts';
+import { walk } from '../text/rewrite.ts';
 import { parserOptions } from '../text/syntax.ts';
 import type { ArticleFile } from '../types.ts';
 
@@ -59,27 +59,4 @@ export function headingAnchors(file: ArticleFile): HeadingAnchor[] | undefined {
       line: node.position?.start.line,
     }));
   });
-}
-
-/** Returns a heading's source text with its spaces kept and with "--" as a dash. */
-function spacedTextOf(heading: MdxNode): string {
-  return [...walk(heading)]
-    .map(({ type, value = '' }) => {
-      if (type === 'text') return value.replaceAll(/-{2,}/g, '–');
-      return type === 'inlineCode' ? value : '';
-    })
-    .join('');
-}
-
-/**
- * Returns the anchors that the headings' source text would give, which can differ from those on the
- * page. Earlier releases accepted links to them, so such a link must not stop the build.
- */
-export function sourceTextAnchors(tree: MdxNode): { plain: string[]; spaced: string[] } {
-  const headings = [...walk(tree)].filter(({ type }) => type === 'heading');
-  const anchorsFrom = (sourceTextOf: (heading: MdxNode) => string): string[] => {
-    const slugger = new Slugger();
-    return headings.map((heading) => slugger.slug(sourceTextOf(heading)));
-  };
-  return { plain: anchorsFrom(plainTextOfNode), spaced: anchorsFrom(spacedTextOf) };
 }

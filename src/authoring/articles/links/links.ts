@@ -7,7 +7,7 @@ import {
   type ContentFolder,
 } from '../../content-files.ts';
 import type { GlossaryTerm } from '../../glossary/load.ts';
-import { explainMissingPage } from '../../missing-pages.ts';
+import { explainMissingPage, isMissingArticle } from '../../missing-pages.ts';
 import type { BrokenLink, Problem } from '../../problems.ts';
 import type { ArticleLink, ProductComparison } from '../../products/load.ts';
 import type { Topic, Topics } from '../../topics.ts';
@@ -50,8 +50,6 @@ interface LinkedArticle {
   readonly topicIds: readonly string[];
   /** All anchors and share link prefixes (`years=`), or null if the text cannot be parsed. */
   readonly anchors: readonly string[] | null;
-  /** Anchors that cause a warning instead of an error if the page does not have them. */
-  readonly toleratedAnchors?: readonly string[];
 }
 
 interface LinkTargets {
@@ -105,16 +103,13 @@ export const articleSlugOfUrl = (url: string): string =>
 interface Link {
   readonly url: string;
   readonly node: Pick<MdxNode, 'position'>;
-  readonly isRawHtml?: true;
 }
 
 /** Returns the links to this site in raw HTML, which may also use other schemes such as `tel:`. */
 function internalLinksInHtml(node: MdxNode): Link[] {
   return findOpeningTags(node).flatMap((tag) => {
     const url = tag.name === 'a' ? tag.attributes.get('href') : undefined;
-    return !url || /^(?:[a-z][a-z\d+.-]*:|\/\/)/i.test(url)
-      ? []
-      : [{ url, node: tag, isRawHtml: true }];
+    return !url || /^(?:[a-z][a-z\d+.-]*:|\/\/)/i.test(url) ? [] : [{ url, node: tag }];
   });
 }
 
@@ -253,25 +248,11 @@ export function explainBrokenUrl(
   }
   const [, anchor = ''] = url.split('#');
   const path = pathOfUrl(url);
-  // `linkProblems` warns about a missing file.
+  // `linkProblems` reports a missing file.
   if (isFilePath(path, site)) return undefined;
   return (
     explainBrokenPath(path, from, site) ?? explainBrokenAnchor(anchor, site.pages.get(path), path)
   );
-}
-
-/**
- * True if earlier releases accepted this broken link: it uses one of its target's
- * `toleratedAnchors`, or its query ends like a file name. Also true for a link to a product page
- * that an author's unrelated file in content/products may have displaced.
- */
-export function isToleratedLink(url: string, from: LinkedArticle, site: LinkIndex): boolean {
-  const [page = '', anchor = ''] = url.split('#');
-  if (/^\/(?!\/).*\?.*\.[a-z0-9]+$/.test(page)) return true;
-  if (site.comparison?.hasUnrelatedFiles && page.startsWith('/products/')) return true;
-  const target = page === '' ? from : site.articles.get(articleSlugOfUrl(page));
-  if (!target?.toleratedAnchors?.includes(safeDecodeUrl(anchor))) return false;
-  return page === '' || explainBrokenUrl(page, from, site) === undefined;
 }
 
 function explainBrokenImageLink(
@@ -284,17 +265,16 @@ function explainBrokenImageLink(
 }
 
 export function linkProblems(tree: MdxNode, from: LinkingArticle, site: LinkIndex): Problem[] {
-  return linksIn(tree).flatMap(({ url, node, isRawHtml }) => {
-    // The host may serve a file that is not part of the project, so this is only a warning.
-    const warning = explainMissingLinkedFile(url, site);
-    if (warning) return [{ ...locationOfNode(from.file, node), message: warning, isWarning: true }];
-    const explain = isLocalImageLink(url) ? explainBrokenImageLink : explainBrokenUrl;
-    const brokenLink = explain(url, from, site);
-    if (!brokenLink) return [];
-    const problem = { ...locationOfNode(from.file, node), ...brokenLink };
-    // Earlier releases accepted any link in raw HTML, so such an article must still build.
-    const isWarning = isRawHtml ?? isToleratedLink(url, from, site);
-    return [isWarning ? { ...problem, isWarning: true, isBrokenLink: true } : problem];
+  return linksIn(tree).flatMap(({ url, node }): Problem[] => {
+    const location = locationOfNode(from.file, node);
+    const message = explainMissingLinkedFile(url, site);
+    if (message) return [{ ...location, message, canPreview: true }];
+    const isImage = isLocalImageLink(url);
+    const brokenLink = (isImage ? explainBrokenImageLink : explainBrokenUrl)(url, from, site);
+    // The compiler imports a linked image, so it fails without the file.
+    return brokenLink
+      ? [{ ...location, ...brokenLink, isBrokenLink: true, canPreview: !isImage }]
+      : [];
   });
 }
 
@@ -330,7 +310,20 @@ export function yamlLinkProblems(links: readonly ArticleLink[], site: LinkIndex)
   });
 }
 
-/** Warns about broken links from YAML files to articles, which authors may delete. */
+/**
+ * Reports the broken links of exercises. The site leaves out such a link if its
+ * article was deleted, and a link to a renamed heading still opens the right article.
+ */
+export function exerciseLinkProblems(links: readonly ArticleLink[], site: LinkIndex): Problem[] {
+  if (site.articles.size === 0) return [];
+  return links.flatMap((link) => {
+    const [pageProblem] = yamlLinkProblems([{ ...link, url: pathOfUrl(link.url) }], site);
+    const isWarning = !pageProblem || isMissingArticle(pageProblem);
+    return yamlLinkProblems([link], site).map((problem) => ({ ...problem, isWarning }));
+  });
+}
+
+/** Warns about the broken links of products and search questions, which the site leaves out. */
 export function articleLinkWarnings(links: readonly ArticleLink[], site: LinkIndex): Problem[] {
   if (site.articles.size === 0) return [];
   return yamlLinkProblems(links, site).map((problem) => ({ ...problem, isWarning: true }));

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { describeValue } from '#model/schema';
+import { isMissingArticle } from '../../missing-pages.ts';
 import type { BrokenLink, Problem } from '../../problems.ts';
 import type { ValidatedYaml } from '../../yaml/validate.ts';
 import type { SourceLocation } from '../../yaml/tree.ts';
@@ -56,25 +57,23 @@ interface ArticleAnchors {
   readonly movedAnchors: readonly MovedAnchor[];
   /** The anchors in the article's text, or null if the text could not be parsed. */
   readonly ownAnchors: readonly string[] | null;
-  /** Heading anchors that earlier releases accepted as old anchors, so they only get a warning. */
-  readonly renderedOnlyAnchors: readonly string[];
 }
 
 /** Reports entries whose old anchor is still in use or whose target does not exist. */
 export function movedAnchorProblems(
-  { movedAnchors, ownAnchors, renderedOnlyAnchors }: ArticleAnchors,
+  { movedAnchors, ownAnchors }: ArticleAnchors,
   explainBrokenLink: (link: string) => BrokenLink | undefined,
-  isTolerated: (link: string) => boolean,
 ): Problem[] {
-  return movedAnchors.flatMap(({ from, to, fromLocation, toLocation }) => {
+  return movedAnchors.flatMap(({ from, to, fromLocation, toLocation }): Problem[] => {
     if (ownAnchors?.includes(from)) {
       const message = `"${from}" is listed as moved, but this article still has an anchor with that name; remove it from "movedAnchors"`;
-      return [{ ...fromLocation, message, isWarning: renderedOnlyAnchors.includes(from) }];
+      return [{ ...fromLocation, message, canPreview: true }];
     }
     const brokenLink = explainBrokenLink(to);
     if (!brokenLink) return [];
-    // An owner may delete the page that a section moved to.
-    const isWarning = brokenLink.missingPage !== undefined || isTolerated(to);
-    return [{ ...toLocation, ...brokenLink, isWarning }];
+    // The page says that a deleted article is not published, and does not link to it.
+    return [
+      { ...toLocation, ...brokenLink, isWarning: isMissingArticle(brokenLink), canPreview: true },
+    ];
   });
 }

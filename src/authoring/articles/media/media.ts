@@ -9,7 +9,10 @@ import { locationOfNode, referencedLabelsIn, walk, type MdxNode } from '../mdx.t
 import { scriptCautionFor } from '../links/site-files.ts';
 import type { ArticleFile } from '../types.ts';
 
-type ProblemMessage = Pick<Problem, 'message' | 'isWarning'>;
+type ProblemMessage = Pick<Problem, 'message' | 'isWarning' | 'canPreview'>;
+
+/** Matches the styles without which readers would take withdrawn text for part of the article. */
+const WITHDRAWING_STYLE = /display\W+none|visibility\W+hidden|line-through/i;
 
 /** Escapes the percent signs in a URL if they are not valid percent-encoding. */
 export function escapeInvalidPercentSigns(url: string): string {
@@ -25,25 +28,32 @@ export function escapeInvalidPercentSigns(url: string): string {
 export const filePathOf = (url: string): string =>
   decodeURI(escapeInvalidPercentSigns(url.replace(/[?#].*$/, ''))).replaceAll('\\', '/');
 
-/** Explains why an element such as `<video>` or `<iframe>` will not show its file. */
-function explainFailedEmbed(
+/** Explains why an element such as `<video>` will not show its file. A working link is only a warning. */
+function embedMessages(
   name: string,
   url: string | undefined,
   content: ContentFolder,
-): string | undefined {
+): ProblemMessage[] {
+  const isLocal = /^\/(?!\/)/.test(url ?? '');
+  if (url !== undefined && isArticleRelative(url)) {
+    const message = `<${name}> cannot load "${url}"; put the file in the "public" folder${scriptCautionFor(url)}, and start its path with a slash`;
+    return [{ message, canPreview: true }];
+  }
+  const path = `public${filePathOf(url ?? '')}`;
+  if (isLocal && name !== 'iframe' && !findPathIgnoringUnicodeForm(content.root, path)) {
+    const message = `cannot find "${url}"; save the file as ${path}${scriptCautionFor(path)}`;
+    return [{ message, canPreview: true }];
+  }
   const directive = DIRECTIVE_BY_TAG.get(name);
-  if (directive === undefined)
-    return `<${name}> is not supported and is shown as a link; replace it with a link that has descriptive text`;
-  if (url === undefined) return undefined;
-  if (isArticleRelative(url))
-    return `<${name}> cannot load "${url}" and is shown as a link; put the file in the "public" folder${scriptCautionFor(url)}, and start its path with a slash`;
-  const isLocal = /^\/(?!\/)/.test(url);
-  if (!canEmbed(name, url, readSiteSettings(content).settings.allowedSources))
-    return `<${name}> is blocked by the security policy and is shown as a link; to load it, add ${isLocal ? 'self' : 'its site'} to "${directive}" under "allowedSources" in content/site.yaml`;
-  const path = `public${filePathOf(url)}`;
-  return isLocal && name !== 'iframe' && !findPathIgnoringUnicodeForm(content.root, path)
-    ? `cannot find "${url}"; save the file as ${path}${scriptCautionFor(path)}`
-    : undefined;
+  if (directive === undefined) {
+    const message = `<${name}> is not supported; replace it with a link that has descriptive text`;
+    // The site shows a link to the element's URL, but removes an element that has none.
+    return [{ message, isWarning: url !== undefined, canPreview: true }];
+  }
+  if (url === undefined || canEmbed(name, url, readSiteSettings(content).settings.allowedSources))
+    return [];
+  const message = `<${name}> is blocked by the security policy and is shown as a link; to load it, add ${isLocal ? 'self' : 'its site'} to "${directive}" under "allowedSources" in content/site.yaml`;
+  return [{ message, isWarning: true }];
 }
 
 /** Explains why the local image at a URL cannot be shown or linked to. */
@@ -68,7 +78,7 @@ function imageMessages(url: string, file: ArticleFile, { root }: ContentFolder):
   return message === undefined ? [] : [{ message }];
 }
 
-/** Checks the `src` of an image, and warns about embedded media and `style` attributes. */
+/** Checks the `src` of an image, embedded media and `style` attributes. */
 function elementMessages(
   name: string,
   attributes: ReadonlyMap<string, string>,
@@ -78,11 +88,14 @@ function elementMessages(
   const messages: ProblemMessage[] = [];
   const src = attributes.get('src') ?? attributes.get('data');
   if (name === 'img' && src !== undefined) messages.push(...imageMessages(src, file, content));
-  if (/^(?:iframe|video|audio|source|embed|object|script)$/.test(name)) {
-    const message = explainFailedEmbed(name, src, content);
-    if (message) messages.push({ message, isWarning: true });
-  }
-  if (attributes.has('style') && !/^[A-Z]/.test(name)) {
+  if (/^(?:iframe|video|audio|source|embed|object|script)$/.test(name))
+    messages.push(...embedMessages(name, src, content));
+  const style = /^[A-Z]/.test(name) ? undefined : attributes.get('style');
+  if (style !== undefined && WITHDRAWING_STYLE.test(style)) {
+    const message =
+      'the site removes "style" attributes, so this would be published as ordinary text; put it in a comment, or use <del> to strike it out';
+    messages.push({ message, canPreview: true });
+  } else if (style !== undefined) {
     const message = 'the site removes "style" attributes from the text; use a class instead';
     messages.push({ message, isWarning: true });
   }
@@ -105,13 +118,8 @@ function nodeMediaProblems(node: MdxNode, file: ArticleFile, content: ContentFol
 /** Reports missing images, and HTML that the built site would not display as written. */
 export function mediaProblems(tree: MdxNode, file: ArticleFile, content: ContentFolder): Problem[] {
   const imageLabels = referencedLabelsIn(tree, 'imageReference');
-  return [...walk(tree)].flatMap((node): Problem[] => {
-    if (node.type !== 'definition' || !imageLabels.has(node.identifier))
-      return nodeMediaProblems(node, file, content);
-    const problems = nodeMediaProblems({ ...node, type: 'image' }, file, content);
-    // The build reads only images with a relative path, so the others cannot stop it.
-    return isArticleRelative(node.url ?? '')
-      ? problems
-      : problems.map((problem) => ({ ...problem, isWarning: true }));
+  return [...walk(tree)].flatMap((node) => {
+    const isImage = node.type === 'definition' && imageLabels.has(node.identifier);
+    return nodeMediaProblems(isImage ? { ...node, type: 'image' } : node, file, content);
   });
 }

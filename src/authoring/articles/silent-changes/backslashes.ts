@@ -1,11 +1,8 @@
 import type { MdxNode } from '../mdx.ts';
 import { isProseAt, type SilentChange } from './source.ts';
 
-/**
- * Matches the start of `\\HUB1\FSW`. The single backslash shows that the path is not escaped. Without
- * one, `\\Windows` could be the correct way to write `\Windows`.
- */
-const NETWORK_PATH = String.raw`\\\\[\p{L}\d_.?-]+\\[\p{L}\d]`;
+/** Matches `\\HUB1` or the start of `\\HUB1\FSW`, but not the escaped path `\\Windows\\System32`. */
+const NETWORK_PATH = String.raw`\\\\(?:[\p{L}\d_.?-]+\\[\p{L}\d]|[\p{L}\d](?![\p{L}\d_.-]*\\))`;
 /** Matches a drive, a variable such as `%SystemRoot%`, or the first folder of a relative path. */
 const ROOT = String.raw`[A-Za-z]:|%\w+%|[\w.-]+(?=\\[\p{L}\d])`;
 /** Matches a folder such as `\Program Files (x86)`. A lower-case word after a space is prose. */

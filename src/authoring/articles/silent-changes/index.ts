@@ -1,4 +1,4 @@
-// Warns about text that is valid Markdown, but that would not be published as the author typed it.
+// Reports text that is valid Markdown, but that would not be published as the author typed it.
 import { stripFrontMatter } from '../../front-matter.ts';
 import type { Problem } from '../../problems.ts';
 import { locationOfNode, offsetToLineAndColumn, type MdxNode } from '../mdx.ts';
@@ -12,7 +12,7 @@ import { findUnparsedLinks } from './unparsed-links.ts';
 const CHECKS = [findLostBackslashes, findLostSymbols, findBrokenTables, findUnparsedLinks];
 
 /** Uses the build's parser, because the MDX parser has no tables, strikethrough or footnotes. */
-export function silentChangeWarnings(file: ArticleFile): Problem[] {
+export function silentChangeProblems(file: ArticleFile): Problem[] {
   const body = stripFrontMatter(file.text);
   // A pipe that splits code in a table can be the cause of invalid MDX, so fall back to Markdown.
   const tree: unknown =
@@ -21,6 +21,6 @@ export function silentChangeWarnings(file: ArticleFile): Problem[] {
   return CHECKS.flatMap((check) => check(tree as MdxNode, body)).map(({ offset, message }) => ({
     ...locationOfNode(file, { position: { start: offsetToLineAndColumn(body, offset) } }),
     message,
-    isWarning: true,
+    canPreview: true,
   }));
 }

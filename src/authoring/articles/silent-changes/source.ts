@@ -1,5 +1,5 @@
-import { walk, type MdxNode } from '../mdx.ts';
-import { spanOf } from '../text/rewrite.ts';
+import type { MdxNode } from '../mdx.ts';
+import { innermostNodeAt, spanOf } from '../text/rewrite.ts';
 
 /** A place in an article's body that would be published differently, and how to fix it. */
 export interface SilentChange {
@@ -10,9 +10,5 @@ export interface SilentChange {
 export const sourceOf = (node: MdxNode, body: string): string => body.slice(...spanOf(node));
 
 /** True if the character at an offset is ordinary text, rather than code or markup. */
-export function isProseAt(tree: MdxNode, offset: number): boolean {
-  return [...walk(tree)].some((node) => {
-    const [from, to] = spanOf(node);
-    return node.type === 'text' && from <= offset && offset < to;
-  });
-}
+export const isProseAt = (tree: MdxNode, offset: number): boolean =>
+  innermostNodeAt(tree, offset).type === 'text';

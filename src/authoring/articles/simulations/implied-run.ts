@@ -3,8 +3,8 @@ import type { Problem } from '../../problems.ts';
 import type { MdxComponentUsage } from '../mdx-component-usages.ts';
 import { scriptedRunOfLink, startsWithAction } from './run-reference.ts';
 
-/** Warns if a `<Do>` without `run` also plays actions that do not repair the one that it names. */
-export function impliedRunWarnings(
+/** Reports a `<Do>` without `run` that also plays actions that do not repair the one that it names. */
+export function impliedRunProblems(
   { component, attributes: { action, run } }: MdxComponentUsage,
   plan: Plan,
 ): Problem[] {
@@ -21,5 +21,5 @@ export function impliedRunWarnings(
     ? `run="${singleRun.id}"`
     : `a "try" entry with "do: [0s ${action.value}]" to the scenario and name it in "run"`;
   const message = `<Do> plays the scenario’s first run, which continues with "${otherActions.join(', ')}"; to keep that, add run="${impliedRun.id}", or to play only this action, add ${alternative}`;
-  return [{ ...action.location, message, isWarning: true }];
+  return [{ ...action.location, message, canPreview: true }];
 }

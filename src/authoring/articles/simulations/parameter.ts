@@ -49,7 +49,7 @@ export function parameterChoiceProblems(
     const { parameters } = plan.scenario;
     if (!(name in parameters)) {
       const message = `the scenario "${plan.scenario.id}" does not use the parameter "${name}", so choosing a value would have no effect; remove "choices", or set simulation="…" to a simulation that uses this parameter`;
-      return [{ ...choices.location, message, isWarning: true }];
+      return [{ ...choices.location, message, canPreview: true }];
     }
     return values
       .flatMap((value) => findParameterConflicts({ ...parameters, [name]: value }, [name]))

@@ -97,10 +97,7 @@ function withExample(message: string, expect: string): string {
     : `${message}; an example of a valid value is "${example}"`;
 }
 
-/**
- * Runs the simulation to check a quiz question's expected result. A mismatch causes only a warning,
- * because the model may have changed.
- */
+/** Runs the simulation to check a quiz question's expected result. */
 function expectationProblems(
   plan: Plan,
   runId: string,
@@ -116,8 +113,8 @@ function expectationProblems(
   return describeFailedExpectations(plan, { ...scriptedRun, expect: [parsed.expected] }).map(
     (failure) => ({
       ...location,
-      message: `"expect" does not match the simulation: ${failure}; check the quiz’s answer`,
-      isWarning: true,
+      message: `"expect" does not match the simulation: ${failure}; correct "expect" and the quiz’s answer`,
+      canPreview: true,
     }),
   );
 }
@@ -135,7 +132,7 @@ function duplicateAnswerProblems(
     const where =
       first === 0 ? 'is in both "right" and "wrong"' : 'appears more than once in the "wrong" list';
     const message = `the answer "${answers[index]}" ${where}; remove or change the duplicate`;
-    return [{ ...location, message, isWarning: true }];
+    return [{ ...location, message, canPreview: true }];
   });
 }
 

@@ -21,8 +21,8 @@ function simulationBeside(
   return simulation && idOfSimulation(simulation)?.value;
 }
 
-/** Warns about each tag that defaults to the first simulation in the section of another one. */
-export function defaultSimulationWarnings(uses: readonly MdxComponentUsage[]): Problem[] {
+/** Reports each tag that defaults to the first simulation in the section of another one. */
+export function defaultSimulationProblems(uses: readonly MdxComponentUsage[]): Problem[] {
   const [first] = uses.filter(isSimulation).map((use) => idOfSimulation(use)?.value);
   return uses.flatMap((use) => {
     const { component, attributes, location } = use;
@@ -35,6 +35,6 @@ export function defaultSimulationWarnings(uses: readonly MdxComponentUsage[]): P
     const beside = simulationBeside(use, uses);
     if (!first || !beside || beside === first) return [];
     const message = `<${component}> uses the first simulation ("${first}"), but its section shows "${beside}"; add simulation="${beside}" or simulation="${first}"`;
-    return [{ ...location, message, isWarning: true }];
+    return [{ ...location, message, canPreview: true }];
   });
 }

@@ -135,25 +135,25 @@ export function stateReferenceProblems(use: MdxComponentUsage, plan: Plan | null
   ];
 }
 
-/** Warns about refused actions in a valid `<Do>` or `<Show>` that does not name a scripted run. */
-export function refusedActionWarnings({ attributes }: MdxComponentUsage, plan: Plan): Problem[] {
+/** Reports refused and endless actions in a valid `<Do>` or `<Show>` that does not name a scripted run. */
+export function refusedActionProblems({ attributes }: MdxComponentUsage, plan: Plan): Problem[] {
   const { action, do: actions, run } = attributes;
   const attribute = action ?? actions;
   if (run || !attribute) return [];
   const timedActions = action
     ? [`0s ${formatAction(parseAction(plan, action.value))}`]
     : timedActionsOf(attribute.value);
-  const warning = (message: string): Problem => ({
-    ...attribute.location,
-    message,
-    isWarning: true,
-  });
+  const { location } = attribute;
   try {
     const { execution } = runTimedActions(plan, timedActions);
-    return describeRefusedActions(execution).map(({ message }) => warning(message));
+    return describeRefusedActions(execution).map(({ message }) => ({
+      ...location,
+      message,
+      isWarning: true,
+    }));
   } catch (error) {
     if (!(error instanceof RunLimitError)) throw error;
-    return [warning(`these actions cannot be simulated: ${error.message}`)];
+    return [{ ...location, message: `these actions cannot be simulated: ${error.message}` }];
   }
 }
 

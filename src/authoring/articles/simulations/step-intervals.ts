@@ -14,8 +14,8 @@ const timeOf = (time: AttributeWithLocation | undefined): number =>
 const formatTime = (time: number): string =>
   time > 0 && time % 60_000 === 0 ? `${time / 60_000}m` : `${time / 1_000}s`;
 
-/** Warns if a valid step plays no action, or also shows an action that belongs to a later step. */
-export function stepIntervalWarnings(
+/** Reports a valid step that plays no action, or that also shows an action that belongs to a later step. */
+export function stepIntervalProblems(
   { attributes: { run, from, at } }: MdxComponentUsage,
   later: readonly MdxComponentUsage[],
   scenario: Scenario,
@@ -35,7 +35,7 @@ export function stepIntervalWarnings(
   if (from && shown.length === 0) {
     const times = actions.map(({ time, text }) => `from="${formatTime(time)}" (${text})`);
     const message = `Simulate plays no action between ${from.value} and ${at?.value ?? 'the end'}; remove "from", or use the time of an action, measured from the first one: ${times.join(', ')}`;
-    return [{ ...from.location, message, isWarning: true }];
+    return [{ ...from.location, message, canPreview: true }];
   }
   const next = later.find(
     ({ component, attributes }) =>
@@ -53,5 +53,5 @@ export function stepIntervalWarnings(
     ? `use at="${formatTime(extra.time - (gap > 1_000 ? 1_000 : 1))}"`
     : 'remove "run" and "at"';
   const message = `the diagram and any output here already include "${extra.text}", which happens at ${formatTime(extra.time)}; to stop before that action, ${fix}`;
-  return [{ ...place.location, message, isWarning: true }];
+  return [{ ...place.location, message, canPreview: true }];
 }

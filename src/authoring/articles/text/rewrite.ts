@@ -61,3 +61,12 @@ export function rewriteNodes<Node extends SyntaxNode>(
   };
   return sliceWithEdits(text, 0, text.length, editsIn(tree));
 }
+
+/** Returns the deepest node that contains an offset. */
+export function innermostNodeAt<Node extends SyntaxNode>(node: Node, offset: number): Node {
+  const child = childrenOf(node).find((each) => {
+    const [from, to] = spanOf(each);
+    return from <= offset && offset < to;
+  });
+  return child ? innermostNodeAt(child, offset) : node;
+}

@@ -10,11 +10,20 @@ const HTML_ELEMENTS = new Set(
   template textarea tfoot th thead time title tr track tt u ul var video wbr xmp`.split(/\s+/),
 );
 
+/** The elements that mean nothing without an attribute, so `<source>` alone is a placeholder. */
+const NEEDS_ATTRIBUTE = /^(?:area|base|embed|frame|img|input|link|meta|param|source|track)$/;
+/** The elements whose names are common placeholders, and that need a closing tag. */
+const NOUN =
+  /^(?:address|code|data|dir|header|label|map|menu|object|output|script|search|section|slot|summary|table|template|time|title|var)$/;
+
 /** True if a tag is a placeholder or a component, rather than an HTML or custom element. */
-export function isUnknownTag(name: string, attributes: string, text: string): boolean {
+export function isUnknownTag(name: string, hasValues: boolean, text: string): boolean {
   const lowerCase = name.toLowerCase();
-  const isClosed = (): boolean => text.toLowerCase().includes(`</${lowerCase}>`);
-  if (!HTML_ELEMENTS.has(lowerCase)) return /^[A-Z]/.test(name) || !isClosed();
-  // A capitalised word on its own, such as <Address>, is a placeholder despite its name.
-  return /^[A-Z][a-z]{3}/.test(name) && attributes === '' && !isClosed();
+  const has = (markup: string): boolean => text.toLowerCase().includes(markup);
+  if (!HTML_ELEMENTS.has(lowerCase)) return /^[A-Z]/.test(name) || !has(`</${lowerCase}>`);
+  if (hasValues) return false;
+  if (NEEDS_ATTRIBUTE.test(lowerCase)) return true;
+  if (lowerCase === 'option') return !has('<select') && !has('<datalist');
+  // A capitalised word, such as <Article>, is a placeholder despite its name.
+  return (NOUN.test(lowerCase) || /^[A-Z][a-z]{3}/.test(name)) && !has(`</${lowerCase}>`);
 }

@@ -10,8 +10,8 @@ import type { MdxComponentUsage } from '../mdx-component-usages.ts';
 const listAlternatives = (values: readonly string[]): string =>
   values.map((value) => `"${value}"`).join(' or ');
 
-/** Warns if a `<Fault>` names a fault, setting or repair that its product's simulation lacks. */
-export function unsupportedFaultWarnings({ attributes }: MdxComponentUsage): Problem[] {
+/** Reports a `<Fault>` that names a fault, setting or repair that its product's simulation lacks. */
+export function unsupportedFaultProblems({ attributes }: MdxComponentUsage): Problem[] {
   // A missing attribute or an unknown value is reported by another check.
   const hasUnknownValue = Object.entries(Fault.choices).some(
     ([name, values]) => attributes[name] && !values.includes(attributes[name].value),
@@ -24,21 +24,21 @@ export function unsupportedFaultWarnings({ attributes }: MdxComponentUsage): Pro
   );
   const { name, faults, choices, repairOf } = SPLIT_BRAIN_PRODUCTS[run.product];
   const settings = choices.flatMap(([, , ...nonDefaultValues]) => nonDefaultValues);
-  const warningAt = ({ location }: typeof does, text: string): Problem[] => [
-    { ...location, message: `the ${name} simulation ${text}`, isWarning: true },
+  const errorAt = ({ location }: typeof does, text: string): Problem[] => [
+    { ...location, message: `the ${name} simulation ${text}`, canPreview: true },
   ];
   if (run.fault && !Object.hasOwn(faults, run.fault))
-    return warningAt(
+    return errorAt(
       does,
       `does not support the fault "${does.value}"; use ${listAlternatives(Object.keys(faults))}`,
     );
   if (setting && !settings.includes(setting.value))
-    return warningAt(
+    return errorAt(
       setting,
       `does not support setting="${setting.value}"; set it to ${listAlternatives(settings)}`,
     );
   if (until && !(run.fault && repairOf(run)))
-    return warningAt(
+    return errorAt(
       until,
       'does not support the "until" attribute with these "does" and "setting" values, because there is no recovery to show; remove "until"',
     );

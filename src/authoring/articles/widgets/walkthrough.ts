@@ -13,7 +13,7 @@ import { loadBuiltInScenario, type ScenarioLibrary } from '../../scenarios/load.
 import type { MdxComponentUsage } from '../mdx-component-usages.ts';
 import { unknownRunProblems } from '../simulations/simulation-checks.ts';
 import { parseTimeAfterFirstAction, timeAttributeProblems } from '../simulations/static-figures.ts';
-import { stepIntervalWarnings } from '../simulations/step-intervals.ts';
+import { stepIntervalProblems } from '../simulations/step-intervals.ts';
 
 const problemAt = (
   { location }: Pick<MdxComponentUsage, 'location'>,
@@ -135,7 +135,7 @@ export function walkthroughProblems(
     if (!source || problems.length > 0) return problems;
     return [
       ...outputProblems(use, source),
-      ...stepIntervalWarnings(use, uses.slice(index + 1), source.scenario),
+      ...stepIntervalProblems(use, uses.slice(index + 1), source.scenario),
     ];
   });
 }

@@ -66,7 +66,8 @@ const withoutSyntaxErrors = (mdx: string): string =>
 export function canRun(body: string): boolean {
   const textOf = (path: string): string => preprocessArticle({ path, text: `\n${body}` }, '').text;
   const features = { frontmatter: false, rawHtml: true };
-  const mdx = textOf('post.mdx');
+  // Preprocessing turns an HTML comment into an empty MDX comment, which is not code.
+  const mdx = textOf('post.mdx').replaceAll(/\{\/\*[\s.>]*\*\/\}/g, '·');
   return (
     hasRunnableHtml(markdownToHtml(textOf('post.md'), { features }).html) ||
     [mdx, withoutSyntaxErrors(mdx)].some(hasRunnableMdx)

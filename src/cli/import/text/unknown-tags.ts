@@ -22,7 +22,8 @@ export function escapeUnknownTags(markdown: string): ConversionResult {
     MARKUP,
     (tag, _element, slash: string, name: string | undefined, attributes: string, at: number) => {
       const isHtml = htmlRanges.some(([from, to]) => from <= at && at < to);
-      if (name === undefined || !isHtml || !isUnknownTag(name, attributes, text)) return tag;
+      if (name === undefined || !isHtml || !isUnknownTag(name, attributes.includes('='), text))
+        return tag;
       // Unlike a placeholder, a component has attributes or a closing tag.
       const makesDraft = /=|\/$/.test(attributes) || text.includes(`</${name}>`);
       if (slash === '') warnings.push({ message: MESSAGE, detail: restore(tag), makesDraft });

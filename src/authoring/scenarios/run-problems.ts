@@ -9,25 +9,28 @@ import { startOfFile, locationAtPath } from '../yaml/tree.ts';
 import type { ScenarioLibrary } from './load.ts';
 import { authorFile, authorScenarioIds } from './names.ts';
 
+type RunProblem = ScenarioProblem & Pick<Problem, 'isWarning'>;
+
 /** Caches results so that the dev server reruns only the scenarios that changed. */
-const problemsIn = memoise((scenario: Scenario): readonly ScenarioProblem[] => [
+const problemsIn = memoise((scenario: Scenario): readonly RunProblem[] => [
   ...nameProblemsIn(scenario),
   ...duplicateNameProblemsIn(scenario),
   ...runProblemsIn(scenario),
 ]);
 
-function nameProblemsIn({ nodes }: Scenario): ScenarioProblem[] {
+function nameProblemsIn({ nodes }: Scenario): RunProblem[] {
   return nodes
     .filter(({ id, name }) => name !== id && isWordLikeId(id))
     .map(({ id, name }) => ({
       path: ['nodes'],
       of: 'key',
       message: `some messages will show the ID "${id}" instead of the name "${name}", because the ID could be an ordinary word; use an ID with letters and a digit, such as NODE1`,
+      isWarning: true,
     }));
 }
 
-function duplicateNameProblemsIn({ nodes }: Scenario): ScenarioProblem[] {
-  return nodes.flatMap(({ id, name }, index): ScenarioProblem[] => {
+function duplicateNameProblemsIn({ nodes }: Scenario): RunProblem[] {
+  return nodes.flatMap(({ id, name }, index): RunProblem[] => {
     const earlier = nodes
       .slice(0, index)
       .find((other) => other.name.toLowerCase() === name.toLowerCase());
@@ -42,41 +45,41 @@ function duplicateNameProblemsIn({ nodes }: Scenario): ScenarioProblem[] {
   });
 }
 
-function runProblemsIn(scenario: Scenario): ScenarioProblem[] {
+function runProblemsIn(scenario: Scenario): RunProblem[] {
   const plan = planOf(scenario);
   return scenario.tries.flatMap((scriptedRun, runIndex) => {
     const execution = runTry(plan, scriptedRun);
     return [
-      ...describeRefusedActions(execution).map(({ index, message }): ScenarioProblem => ({
+      ...describeRefusedActions(execution).map(({ index, message }): RunProblem => ({
         path: ['try', runIndex, 'do', index],
         of: 'value',
         message,
+        isWarning: true,
       })),
-      ...describeFailedExpectations(plan, scriptedRun, execution).map(
-        (message): ScenarioProblem => ({
-          path: ['try', runIndex, 'expect'],
-          of: 'key',
-          message,
-        }),
-      ),
+      ...describeFailedExpectations(plan, scriptedRun, execution).map((message): RunProblem => ({
+        path: ['try', runIndex, 'expect'],
+        of: 'key',
+        message,
+        // No page shows an expectation, but the run's own ending could be just as wrong.
+        isWarning: scriptedRun.ending === undefined,
+      })),
     ];
   });
 }
 
 /**
  * Reports unusable server names, refused actions and failed expectations in the author's scenarios.
- * They are only warnings, so that a correction to the model cannot break a site's build. Tests cover
- * the built-in scenarios.
+ * Tests cover the built-in scenarios.
  */
-export function scriptedRunWarnings(content: ContentFolder, { plans }: ScenarioLibrary): Problem[] {
+export function scriptedRunProblems(content: ContentFolder, { plans }: ScenarioLibrary): Problem[] {
   return authorScenarioIds(content).flatMap((id) => {
     const file = authorFile(content, id);
     const scenario = plans.get(id)?.scenario;
     if (!file || !scenario) return [];
-    return problemsIn(scenario).map(({ path, of, message }) => {
+    return problemsIn(scenario).map(({ path, of, ...problem }) => {
       const { tree } = parseYaml(file);
       const location = tree ? locationAtPath(tree, path, of) : startOfFile(file.path);
-      return { ...location, message, isWarning: true };
+      return { ...location, ...problem, canPreview: true };
     });
   });
 }

@@ -22,8 +22,21 @@ function explainAccidentalComment(value: string, textAfterValue: string): string
   return `YAML reads "${rest.trim()}" as a comment, so the value is only "${value}"; put the whole value in quotes, as in ${quoteYamlString(value + rest)}, or add a space after "#" if you intended a comment`;
 }
 
-/** Most files have neither mistake's characters, and need not be parsed again. */
-const SUSPECT_TEXT = /[ \t]#[^\s#]|(?<!\w)\P{ASCII}/u;
+/** Matches the escape that a Windows path such as "C:\temp" or "YORK\admin" forms by accident. */
+const ACCIDENTAL_ESCAPE = /\b[A-Za-z]:\\[^"\s]|\\[0abefrvLNP]/;
+
+function explainAccidentalEscape(source: string): string | undefined {
+  if (!ACCIDENTAL_ESCAPE.test(source.replaceAll('\\\\', '/'))) return undefined;
+  return `YAML reads a backslash in double quotes as an escape; use single quotes, as in ${quoteYamlString(source.slice(1, -1))}`;
+}
+
+function explainMarkupComment(value: string): string | undefined {
+  if (!/<!--|\{\/\*/.test(value.replaceAll(/`[^`]*`/g, ''))) return undefined;
+  return 'a comment inside a YAML value would be published; move it to a line that starts with "# "';
+}
+
+/** Most files have none of these mistakes' characters, and need not be parsed again. */
+const SUSPECT_TEXT = /[ \t]#[^\s#]|(?<!\w)\P{ASCII}|\\|<!--|\{\/\*/u;
 
 function problemsInFile({ path, text }: SourceFile): Problem[] {
   const yaml = /\.ya?ml$/.test(path) ? text : (frontMatterTextOf(text) ?? '');
@@ -34,25 +47,27 @@ function problemsInFile({ path, text }: SourceFile): Problem[] {
   const problems: Problem[] = [];
   visit(document, {
     Scalar(_key, { type, value, range }) {
-      if (type !== 'PLAIN' || typeof value !== 'string') return;
-      const message =
-        explainAccidentalComment(value, yaml.slice(range?.[1])) ?? explainCurlyQuotes(value);
-      if (message === undefined) return;
-      const { line, col: column } = lineCounter.linePos(range?.[0] ?? 0);
-      problems.push({ file: path, line, column, message, isWarning: true });
+      if (typeof value !== 'string' || !range) return;
+      const { line, col: column } = lineCounter.linePos(range[0]);
+      const report = (message: string | undefined, isWarning = false): void => {
+        if (message)
+          problems.push({ file: path, line, column, message, isWarning, canPreview: true });
+      };
+      report(explainMarkupComment(value));
+      if (type === 'QUOTE_DOUBLE') report(explainAccidentalEscape(yaml.slice(range[0], range[1])));
+      if (type !== 'PLAIN') return;
+      report(explainAccidentalComment(value, yaml.slice(range[1])));
+      report(explainCurlyQuotes(value), true);
     },
   });
   return problems;
 }
 
 /**
- * Warns about unquoted YAML and front matter values that are cut at "#", or that are in the curly
- * quotes that word processors insert. Values that already have a `reported` problem are skipped.
+ * Reports YAML and front matter values that would not be published as they were meant, and warns about
+ * the curly quotes that word processors insert. Lines that already have a `reported` error are skipped.
  */
-export function unquotedValueWarnings(
-  content: ContentFolder,
-  reported: readonly Problem[],
-): Problem[] {
+export function yamlValueProblems(content: ContentFolder, reported: readonly Problem[]): Problem[] {
   return listFilesRecursively(content, 'content')
     .filter((path) => /\.(?:ya?ml|mdx?)$/.test(path))
     .flatMap((path) => readContentFile(content, `content/${path}`) ?? [])

@@ -1,0 +1,27 @@
+// Escapes the characters that Markdown would drop, where an author can only have meant them as text.
+import type { MdxNode } from '../mdx.ts';
+import { tryParseMarkdownOrMdx } from '../text/parse.ts';
+import { innermostNodeAt } from '../text/rewrite.ts';
+import type { ArticleFormat } from '../types.ts';
+import { isProseAt } from './source.ts';
+
+/** Matches the symbol in `2*3` or `5s~10s`. In a Windows path, an escape would look like a separator. */
+const BETWEEN_NUMBERS = /[*~](?=\d)(?<=\d[a-z%]*~|\d\*)(?<!\\\S*)/;
+/** Matches the start of `\\HUB1\FSW`, unless a later backslash could be an escape. */
+const NETWORK_PATH = /(?<![\w\\:])\\\\(?=[\p{L}\d_.?-]+\\[\p{L}\d])(?!\S*\\[^\p{L}\d])/u;
+const LITERAL = new RegExp(`${BETWEEN_NUMBERS.source}|${NETWORK_PATH.source}`, 'gu');
+
+export function escapeLiterals(text: string, format: ArticleFormat): string {
+  const tree =
+    text.search(LITERAL) === -1
+      ? undefined
+      : (tryParseMarkdownOrMdx(text, format) as MdxNode | undefined);
+  if (!tree) return text;
+  return text.replaceAll(LITERAL, (match, at: number) => {
+    const isDropped =
+      match.length === 1
+        ? /^(?:emphasis|delete)$/.test(innermostNodeAt(tree, at).type)
+        : isProseAt(tree, at + 1);
+    return isDropped ? match.replaceAll(/./g, '\\$&') : match;
+  });
+}

@@ -1,0 +1,142 @@
+// Takes the words out of an author's comments before anything else reads the text. Every line keeps
+// its number, and an HTML or MDX comment keeps its markers, because it can separate two blocks.
+import { mdxToMdast } from 'satteri';
+import { isExpression } from '../code/code-names.ts';
+import { offsetToLineAndColumn, syntaxErrorOffset, type MdxNode } from '../mdx.ts';
+import type { ArticleFormat, TextError } from '../types.ts';
+import { replaceCodeElementsWithSpaces, transformOutsideCodeFences } from './mask-code.ts';
+import { tryParseMarkdownOrMdx } from './parse.ts';
+import { innermostNodeAt, rewriteNodes, spanOf, walk } from './rewrite.ts';
+import { parserOptions } from './syntax.ts';
+
+const LINK_COMMENT_START = String.raw`\[(?:\/\/|comment)\]: *(?:#|<>)`;
+/** Matches `[//]: # (…)`, which Markdown would show if it were directly below a paragraph. */
+const LINK_COMMENT = new RegExp(
+  String.raw`(?<=^[ >]{0,3})${LINK_COMMENT_START} *(?:\(.*\)|".*"|'.*') *$`,
+  'gim',
+);
+/** Also matches `<!-`, and the dash that a word processor makes of the hyphens. */
+const COMMENT_START = new RegExp(
+  String.raw`(?<!\\)(?:<![-–—]|\{\s*\/\*|${LINK_COMMENT_START})`,
+  'gi',
+);
+const HTML_COMMENT = /^<!--([\s\S]*?)-->/;
+const MDX_COMMENT = /^\{\s*\/\*([\s\S]*?)\*\/\s*\}/;
+/** Matches the HTML before a place where `<!--` is only text: in a script or an attribute. */
+const BEFORE_RAW_TEXT = /<(script|style|textarea)\b(?![\s\S]*<\/\1)|<[a-z][^<>]*$/i;
+/** Match the signs that a comment runs past its intended end: a second start, or a mistyped end. */
+const HTML_OVERRUN = /<!--|(?<!-)-> *\n/;
+const MDX_OVERRUN = /\{\/\*/;
+
+const MESSAGE =
+  'this comment is not closed correctly, so it would be published or would hide the text after it; start it on a new line, as <!-- … --> in a .md file or {/* … */} in an .mdx file (to show these characters, put them in backticks)';
+
+/** Keeps the ">" markers of a quotation. Spaces instead of dots could end a paragraph. */
+const withoutWords = (text: string): string => text.replaceAll(/[^\s>]/g, '.');
+
+/** Keeps only the line breaks, and the markers of a surrounding quotation. */
+const erase = (text: string): string => text.match(/\n(?:[ \t>]*>)?/g)?.join('') ?? '';
+
+/** Converts HTML comments, which MDX rejects. The parser's errors tell them from those in code. */
+function convertHtmlComments(text: string): string {
+  try {
+    mdxToMdast(text, parserOptions());
+    return text;
+  } catch (error) {
+    const at = syntaxErrorOffset(text, error);
+    const [comment, words = ''] = HTML_COMMENT.exec(text.slice(at)) ?? [];
+    if (comment === undefined || HTML_OVERRUN.test(words)) return text;
+    const rest = text.slice(at + comment.length);
+    return convertHtmlComments(`${text.slice(0, at)}{/* ${withoutWords(words)}*/}${rest}`);
+  }
+}
+
+/** Returns the footnotes and link definitions that the visible text does not lead to. */
+function unusedDefinitionsIn(tree: MdxNode): Set<MdxNode> {
+  const isDefinition = ({ type }: MdxNode): boolean => /^(?:footnoteD|d)efinition$/.test(type);
+  const keyOf = ({ type, identifier }: MdxNode): string =>
+    `${type.startsWith('footnote')} ${identifier}`;
+  const definitions = [...walk(tree)].filter(isDefinition);
+  const unused = new Set(definitions);
+  const visit = (node: MdxNode): void => {
+    if (node.type.endsWith('Reference')) {
+      const definition = definitions.find((each) => keyOf(each) === keyOf(node));
+      if (definition && unused.delete(definition)) visit(definition);
+    }
+    for (const child of node.children ?? []) if (!isDefinition(child)) visit(child);
+  };
+  visit(tree);
+  return unused;
+}
+
+/**
+ * Returns the comment that starts at an offset, and its replacement. Returns null if the comment is
+ * malformed, and undefined if the characters are only code.
+ */
+function commentAt(
+  text: string,
+  at: number,
+  node: MdxNode,
+): [comment: string, replacement: string] | null | undefined {
+  const [from, to] = spanOf(node);
+  if (node.type === 'html') {
+    if (text[at] !== '<' || BEFORE_RAW_TEXT.test(text.slice(from, at))) return undefined;
+    const [comment, words = ''] = HTML_COMMENT.exec(text.slice(at, to)) ?? [];
+    return comment && !HTML_OVERRUN.test(words) ? [comment, `<!--${withoutWords(words)}-->`] : null;
+  }
+  if (/^mdx\w+Expression$/.test(node.type))
+    return at === from && MDX_OVERRUN.test(text.slice(at + 1, to)) && !isExpression(node)
+      ? null
+      : undefined;
+  if (node.type !== 'text' || replaceCodeElementsWithSpaces(text)[at] === ' ') return undefined;
+  const [comment, words = ''] = MDX_COMMENT.exec(text.slice(at)) ?? [];
+  return comment && !MDX_OVERRUN.test(words) ? [comment, erase(comment)] : null;
+}
+
+interface TextWithoutComments {
+  readonly text: string;
+  readonly errors: readonly TextError[];
+}
+
+/** Empties the comments of a .md file, and finds the malformed comments in either format. */
+function emptyMarkdownComments(text: string, tree: MdxNode): TextWithoutComments {
+  const errors: TextError[] = [];
+  let result = '';
+  let end = 0;
+  for (const { index } of text.matchAll(COMMENT_START)) {
+    const found = index < end ? undefined : commentAt(text, index, innermostNodeAt(tree, index));
+    if (found === null) errors.push({ ...offsetToLineAndColumn(text, index), message: MESSAGE });
+    if (!found) continue;
+    result += text.slice(end, index) + found[1];
+    end = index + found[0].length;
+  }
+  return { text: result + text.slice(end), errors };
+}
+
+const parse = (text: string, format: ArticleFormat) =>
+  tryParseMarkdownOrMdx(text, format) as MdxNode | undefined;
+
+function emptyUnusedNodes(text: string, tree: MdxNode): string {
+  const unused = unusedDefinitionsIn(tree);
+  return rewriteNodes(text, tree, (node, _childrenSource, source) => {
+    if (unused.has(node)) return erase(source);
+    if (!/^mdx\w+Expression$/.test(node.type) || isExpression(node)) return undefined;
+    return source.replaceAll(/(?<=\/\*)[\s\S]*?(?=\*\/)|(?<=\/\/).*/g, withoutWords);
+  });
+}
+
+/** Empties every kind of comment, and removes unused footnotes and link definitions. */
+export function emptyComments(source: string, format: ArticleFormat): TextWithoutComments {
+  if (!/<!|\]:|\{\s*\//.test(source)) return { text: source, errors: [] };
+  const prose = transformOutsideCodeFences(source, (part) => part.replaceAll(LINK_COMMENT, ''));
+  const converted = format === 'mdx' && prose.includes('<!--') ? convertHtmlComments(prose) : prose;
+  const tree = parse(converted, format);
+  if (!tree) return { text: converted, errors: [] };
+  const { text, errors } = emptyMarkdownComments(converted, tree);
+  const newTree = text === converted ? tree : parse(text, format);
+  return { text: newTree ? emptyUnusedNodes(text, newTree) : text, errors };
+}
+
+/** Removes the comments from a short Markdown text, such as a glossary entry. */
+export const removeComments = (text: string): string =>
+  emptyComments(text, 'md').text.replaceAll(/<!--[\s.>]*-->/g, erase);

@@ -1,0 +1,125 @@
+// Follows an article's text through the content check, to the page and to index.md.
+import { describe, expect, test } from 'vitest';
+import { checkContent, preprocessArticle, readGlossary, withoutWarnings } from '#authoring';
+import { stripFrontMatter } from '../../../src/authoring/front-matter.ts';
+import { replaceComponents } from '../../../src/site/markdown-export/replace-components.ts';
+import { articleSource, createTempContent } from '../../authoring/support/content.ts';
+import { htmlOf, moduleOf } from '../support/render-markdown.ts';
+
+const ARTICLE = 'content/articles/a.md';
+const MDX_ARTICLE = 'content/articles/a.mdx';
+const PAGE = 'content/pages/a.md';
+
+/** The text starts on line 8. */
+const sourceOf = (path: string, text: string): string =>
+  path === PAGE ? `---\ntitle: A\n---\n\n\n\n\n${text}\n` : articleSource(text);
+
+const problemsIn = (path: string, text: string) =>
+  checkContent(createTempContent({ [path]: sourceOf(path, text) }));
+
+const firstErrorLineIn = (path: string, text: string): number | undefined =>
+  withoutWarnings(problemsIn(path, text))[0]?.line;
+
+/** `body` is the source of the reading time, the thumbnail and the list of exercises. */
+async function publish(path: string, text: string) {
+  const file = preprocessArticle({ path, text: sourceOf(path, text) }, 'a');
+  const { format } = file;
+  const body = stripFrontMatter(file.text);
+  const page = await (format === 'md' ? htmlOf : moduleOf)(body);
+  const markdown = replaceComponents(body, { format, component: () => '', link: (url) => url });
+  return { body, page, markdown };
+}
+
+describe.each([ARTICLE, MDX_ARTICLE, PAGE])('in %s', (path) => {
+  test.each([
+    '<!-- secret -->',
+    'Größe 🚀 <!-- secret --> and <!-- a\nsecret --> text.',
+    '<!--\n## secret\n\n```sh\nsecret\n```\n\n<Simulation scenario="secret" /> {a b}\n-->',
+    ':::note\nOne.\n\n<!-- a\n\nsecret -->\n:::',
+    '<div>\n<!-- secret -->\n</div>',
+    '{/* secret */}',
+    '{/* <!-- a --> secret */}',
+    'One {/*secret*/} two.',
+    '[//]: # (secret)',
+    'One.\n[//]: # (a (very) secret note)',
+    '[comment]: <> (secret)',
+    '- One.\n\n    [note]: # "secret"',
+    '[^a]: A secret.[^b]\n\n    Another [secret][c].\n\n[^b]: secret too\n\n[c]: https://secret.example/',
+    '[used]\n\n[used]: https://a.example/\n[used]: https://secret.example/',
+  ])('the comment in %j is published nowhere', async (comment) => {
+    const text = `Before.\n\n${comment}\n\nAfter.`;
+    expect(problemsIn(path, text)).toEqual([]);
+    const { body, page, markdown } = await publish(path, text);
+    for (const output of [body, page, markdown]) {
+      expect(output).toMatch(/Before\.[\s\S]*After\./);
+      expect(output).not.toContain('secret');
+    }
+    expect(page + markdown).not.toContain('<!--');
+  });
+
+  test.each([
+    '`<!-- kept -->` and `{/* kept */}`',
+    '<!-- a -->\n\n```text\n<!-- kept -->\n[//]: # (kept)\n```',
+    'One \\<!-- kept -->',
+    'One.[^a]\n\n[^A]: See [this][b].\n\n[b]: https://kept.example/',
+  ])('%j is not a comment', async (text) => {
+    expect(problemsIn(path, text)).toEqual([]);
+    const { page, markdown } = await publish(path, text);
+    for (const output of [page, markdown])
+      expect(output.match(/kept/g)).toHaveLength(text.split('kept').length - 1);
+  });
+
+  test.each([
+    [String.raw`Use \\HUB1\FSW now.`, String.raw`Use \\HUB1\FSW now.`],
+    ['Wait 5~10 s or 20s~30s.', 'Wait 5~10 s or 20s~30s.'],
+    ['It is 2*3*4, or *about* 24.', 'It is 2*3*4, or '],
+  ])('%s is published as typed', async (text, shown) => {
+    expect(problemsIn(path, text)).toEqual([]);
+    const { page } = await publish(path, text);
+    expect(page).toContain(path === MDX_ARTICLE ? shown.replaceAll('\\', '\\\\') : shown);
+  });
+
+  test.each([
+    '<!-- check the order ->\n\n## Rolling back\n\n<!-- add a screenshot -->',
+    '<!-- check the order ->\n\nNODE1 --> NODE2',
+    'Patch it. <!-- check the order ->',
+    '<!–– check the order ––>',
+    '{/* check the order *}\n\nLost.\n\n{/* add a screenshot */}',
+    '[//]: # check the order',
+    '<details>\n<summary>Output</summary>\n\nHidden.',
+    'Run robocopy <source> L:/Logs.',
+    'Run robocopy <source folder> L:/Logs.',
+    'Run net time <time> now.',
+    '<span style="display: none">Withdrawn.</span>',
+  ])('%j stops the build', (text) => {
+    expect(firstErrorLineIn(path, `${text}\n\nAfter.`)).toBe(8);
+  });
+
+  test('a comment does not change the line of a later error', () => {
+    expect(firstErrorLineIn(path, '<!-- a\nb -->\n\n[^a]: One\n    two.\n\n[c](/gone/)')).toBe(14);
+  });
+});
+
+test('a comment still separates two lists, and leaves the anchor of its heading unchanged', async () => {
+  const { page } = await publish(ARTICLE, '## One <!-- a -->\n\n1. a\n\n<!-- b -->\n\n1. c');
+  expect(page.match(/<ol/g)).toHaveLength(2);
+  expect(page).toContain('id="one-"');
+});
+
+test('a comment in a glossary entry is removed', () => {
+  const content = createTempContent({
+    'content/glossary/a.md':
+      '---\nterm: a\ncommonplace: true\n---\nA spare. <!-- secret -->\n\n[//]: # (secret)\n',
+  });
+  expect(readGlossary(content)).toMatchObject({
+    terms: [{ definition: 'A spare.' }],
+    problems: [],
+  });
+});
+
+test('a mistake in the text of a draft is only a warning, because no page shows it', () => {
+  const content = createTempContent({
+    [ARTICLE]: articleSource('Copy <source>.', 'draft: true\n'),
+  });
+  expect(checkContent(content)).toMatchObject([{ line: 9, isWarning: true }]);
+});
