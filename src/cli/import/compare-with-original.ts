@@ -14,6 +14,8 @@ const CODE =
 /** Patterns for markup that is never visible on the rendered page. */
 const INVISIBLE_MARKUP: readonly RegExp[] = [
   TOC_PLACEHOLDER,
+  // A link definition that serves as a comment: `[//]: # (…)`.
+  /^[ \t>]*\[[^\]\n^]+\]:[ \t]*(?:#|<>)[ \t].*/gm,
   // Microsoft Learn's includes and layout blocks.
   /\[!(?:include|code[\w+#-]*)\s*\[[^\]]*\]\([^)]*\)\]|\[!div[^\]]*\]/gi,
   // Matches link and image URLs, but not the quoted title after a URL, which readers can see.

@@ -208,6 +208,7 @@ test('a post that needs only advice is published', () => {
         '* TOC\n{:toc}',
         '[!code-ps[Script](../a.ps1)]',
         'Loop with %%i.',
+        '[//]: # (A private remark)',
         'Ping <ServerName> with {a}. See [this](/gone/) and [that](/gone.html).',
         'Use display: none, `<p hidden>` or `{% raw %}{% if a %}{% endraw %}`.',
         '<p style="color: red" onclick="a()">Red</p>',
