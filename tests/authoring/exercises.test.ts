@@ -80,3 +80,12 @@ test.each([{ 'content/articles/a.mdx': articleSource(TAG) }, { [PATH]: 'sit-ups:
     expect(problemsForFiles(files)).toEqual([expect.stringContaining('warning:')]);
   },
 );
+
+test('a tag that names an ignored file is an error', () => {
+  const problems = problemsForFiles({
+    [PATH]: example,
+    'content/exercises/gym.yaml': 'sit-ups: 20\n',
+    'content/articles/a.mdx': articleSource('<Exercise name="gym" />'),
+  });
+  expect(problems[0]).toMatch(/^a\.mdx:8:11: there is no exercise "gym"/);
+});

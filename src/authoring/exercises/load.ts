@@ -91,12 +91,14 @@ export const findExercise = (name: string): ExerciseDefinition | undefined =>
 
 /** Loads and runs every exercise, and collects problems instead of throwing. */
 export function readExercises(content: ContentFolder = locateProjectContent()): ExerciseLibrary {
-  const names = listBaseNames(content, FOLDER, '.yaml');
+  const names: string[] = [];
   const exercises: ExerciseDefinition[] = [];
   const articleLinks: ArticleLink[] = [];
   const problems: Problem[] = [];
-  for (const name of names) {
+  for (const name of listBaseNames(content, FOLDER, '.yaml')) {
     const result = readExercise(name, content, exercises);
+    // A tag cannot name a file that is ignored.
+    if (result.exercise ?? result.problems.some(({ isWarning }) => !isWarning)) names.push(name);
     if (result.exercise) exercises.push(result.exercise);
     if (result.link) articleLinks.push(result.link);
     problems.push(...result.problems);
