@@ -3,7 +3,7 @@ import { getOrThrow } from '../core/kernel/lookup.ts';
 import type { ResolvedResourceGroup, ResolvedResource } from '../core/scenario/group-plan.ts';
 import { cableId } from '../core/scenario/components.ts';
 import type { Plan } from '../core/scenario/plan.ts';
-import type { World } from '../subsystem.ts';
+import type { World, Node, Disk } from '../subsystem.ts';
 import type { NodeHardware } from '../hardware/state.ts';
 import { initialVoters } from './quorum/dynamic-quorum.ts';
 import { NO_PROPERTY_OVERRIDES } from './properties/read.ts';
@@ -101,8 +101,8 @@ export function initialCluster(
 ): ClusterSubsystemState & Partial<World> {
   const { witness } = plan.scenario;
   return {
-    nodes: nodes.map((node) => ({ ...node, ...initialMember(plan, node) })),
-    disks: disks.map((disk) => ({
+    nodes: nodes.map((node): Node => ({ ...node, ...initialMember(plan, node) })),
+    disks: disks.map((disk): Disk => ({
       ...disk,
       renewer: disk.reservation,
       renewalBase: getOrThrow(plan.renewalOffsets, disk.id),

@@ -138,7 +138,9 @@ export function countMail(plan: Plan, world: MailWorld, at: Instant): MailCount 
 
 /** Closes the current batch of messages, so that later messages start a new one. */
 function closeOpenBatch(world: MailWorld, at: Instant): readonly MessageBatch[] {
-  return world.mail.map((batch) => (batch.to === null ? { ...batch, to: at } : batch));
+  return world.mail.map((batch): MessageBatch =>
+    batch.to === null ? { ...batch, to: at } : batch,
+  );
 }
 
 function startBatch({ at, world }: RunContext, fate: MessageBatch['fate']): MessageBatch {
@@ -181,7 +183,7 @@ export function deliverQueuedMail(context: RunContext): void {
     0,
   );
   const first = waiting[0];
-  world.mail = world.mail.map((batch) =>
+  world.mail = world.mail.map((batch): MessageBatch =>
     batch.fate === 'waiting' ? { ...batch, fate: 'late', deliveredAt: context.at } : batch,
   );
   if (messages === 0 || !first) return;
@@ -218,7 +220,7 @@ export function loseQueuedMail(
   );
   world.queueLostSince = since;
   if (waiting.length === 0) return;
-  world.mail = closeOpenBatch(world, at).map((batch) =>
+  world.mail = closeOpenBatch(world, at).map((batch): MessageBatch =>
     batch.fate === 'waiting' ? { ...batch, fate: 'lost', since } : batch,
   );
   world.mail = [...world.mail, { from: at, to: null, fate: 'waiting', since }];
@@ -270,7 +272,7 @@ function splitMailAt(
 
 /** Redelivers the messages that the transport dumpster holds. */
 export function redeliverMail({ world, at }: RunContext, since: EventId): void {
-  world.mail = world.mail.map((batch) =>
+  world.mail = world.mail.map((batch): MessageBatch =>
     batch.fate === 'owed' ? { ...batch, fate: 'late', since, deliveredAt: at } : batch,
   );
 }

@@ -85,7 +85,7 @@ export const workloadSubsystem: Subsystem = {
     const startsIdle = scenario.parameters.usersWrite === 0;
     return {
       writing: startsIdle
-        ? [initialPeriod, { ...initialPeriod, from: 0, value: false }]
+        ? [initialPeriod, { ...initialPeriod, from: 0, value: false } satisfies ActivityPeriod]
         : [initialPeriod],
     };
   },

@@ -58,7 +58,7 @@ export function addActions(
 ): RunHistory {
   const { isLoadedByArticle, ...branch } = currentBranch(history);
   const kept = branch.actions.filter(({ at }) => at <= cursor);
-  const next = { ...branch, actions: [...kept, ...actions], seenUntil: cursor };
+  const next: Branch = { ...branch, actions: [...kept, ...actions], seenUntil: cursor };
   if (isLoadedByArticle || branch.seenUntil <= cursor) return replaceCurrent(history, next);
   return addBranch(history, { ...next, forkPoint: { branch: history.current, at: cursor } });
 }

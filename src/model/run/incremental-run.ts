@@ -4,7 +4,7 @@ import type { Plan } from '../core/scenario/plan.ts';
 import type { Action, SimulationEvent, World } from '../subsystem.ts';
 import { advanceRun, nextScheduledTime, type RunProgress } from './advance-run.ts';
 import { startRun, resumableStateAtTime, type Execution } from './execute.ts';
-import { copyState } from './state.ts';
+import { copyState, type RunState } from './state.ts';
 
 /** A simulation that accepts new actions as it advances, and can be copied to try alternatives. */
 export class IncrementalRun {
@@ -26,7 +26,7 @@ export class IncrementalRun {
 
   copy(): IncrementalRun {
     const { plan, state, events, firstId = 0 } = this.#progress;
-    const copiedState = { ...copyState(state), done: 0 };
+    const copiedState: RunState = { ...copyState(state), done: 0 };
     return new IncrementalRun({
       plan,
       actions: [],

@@ -9,6 +9,7 @@ import {
   withFailureReason,
   type ConditionResult,
 } from '../core/kernel/rule.ts';
+import { updateState } from '../core/kernel/update-state.ts';
 import {
   createRefusal,
   refuseWithCommand,
@@ -93,7 +94,7 @@ function becomePrimary(replica: Replica, onlineEvent: EventId): void {
   const since = context.record('became-primary', sql.id, values, reason);
   world.commits = { count: confirmedCommitCount(context), since: null };
   world.primary = { value: sql.id, since };
-  Object.assign(sql, {
+  updateState(sql, {
     isPrimary: { value: true, since },
     leaseSince: at,
     healthSince: at,
@@ -318,7 +319,7 @@ function suspendOthers({ context, sql }: Replica, sharedCommits: number, since: 
   for (const other of context.world.sqlServers) {
     if (other === sql) continue;
     const receivedCommits = other.has ?? confirmed;
-    Object.assign(other, {
+    updateState(other, {
       has: Math.min(receivedCommits, sharedCommits),
       own: other.own + Math.max(0, receivedCommits - sharedCommits),
       movement: { value: 'suspended', since },
@@ -355,7 +356,7 @@ export function performForcedFailover(replica: Replica): Refusal | null {
   suspendOthers(replica, sharedCommits, since);
   world.commits = { count: sharedCommits + sql.own, since: null };
   world.primary = { value: sql.id, since };
-  Object.assign(sql, {
+  updateState(sql, {
     has: null,
     own: 0,
     movement: { value: 'on', since },
@@ -363,13 +364,13 @@ export function performForcedFailover(replica: Replica): Refusal | null {
   });
   updatePossibleOwners(context, since);
   setGroupOwner(state, node.id, since);
-  Object.assign(state, {
+  updateState(state, {
     desiredState: { value: 'online', since },
     awaitsForce: false,
     failovers: [],
   });
   for (const resource of group.resources)
-    Object.assign(getResourceState(partitionState, resource), {
+    updateState(getResourceState(partitionState, resource), {
       state: { value: 'offline', since },
       desiredState: { value: 'online', since },
       failures: [],

@@ -7,6 +7,7 @@ import {
   evaluateRule,
   eventReasonFromRule,
 } from '../../core/kernel/rule.ts';
+import type { UnexpectedNodeRemoval } from './state.ts';
 import {
   refuseAlreadyInState,
   refuseOperatingSystemNotRunning,
@@ -41,7 +42,7 @@ function recheck(context: RunContext): void {
 }
 
 function countDepartures(context: RunContext, node: Node): void {
-  node.departures = node.departures.map((departure) =>
+  node.departures = node.departures.map((departure): UnexpectedNodeRemoval =>
     departure.isCounted || !isNodeRemovalConfirmed(context, departure)
       ? departure
       : { ...departure, isCounted: true },
@@ -88,7 +89,7 @@ function clearQuarantine(context: RunContext, node: Node): Refusal | null {
 /** From Windows Server 2016, a node that repeatedly drops out is temporarily quarantined. */
 export const quarantineSubsystem: Subsystem = {
   state: (_plan, { nodes }) => ({
-    nodes: nodes.map((node) => ({
+    nodes: nodes.map((node): Node => ({
       ...node,
       departures: [],
       quarantine: initialValueWithoutCause(false),

@@ -1,4 +1,5 @@
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { updateState } from '../../core/kernel/update-state.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import {
   resetResourceFailures,
@@ -8,13 +9,13 @@ import {
 import { isPossibleOwner, isGroupOnIneligibleNode } from '../groups/owners.ts';
 import { otherNodesOf } from '../membership/members.ts';
 import { getGroupState, partitionOf, getResourceState } from '../partition.ts';
-import type { Partition } from '../state.ts';
+import type { Partition, ClusterResource, ClusterGroup } from '../state.ts';
 
 /** Returns group states after a forced quorum: all offline, owned by this node where allowed. */
 function createForcedPartition(context: RunContext, node: Node, since: EventId): Partition {
   const { plan, world } = context;
   return {
-    groups: plan.allGroups.map((group) => {
+    groups: plan.allGroups.map((group): ClusterGroup => {
       const before = getGroupState(world, group);
       const canOwnGroup = isPossibleOwner(context, group, node).holds;
       return {
@@ -26,7 +27,7 @@ function createForcedPartition(context: RunContext, node: Node, since: EventId):
         leftOfflineBy: [],
       };
     }),
-    resources: world.resources.map((resource) => ({
+    resources: world.resources.map((resource): ClusterResource => ({
       ...resource,
       state: { value: 'offline', since },
       stateSince: context.at,
@@ -41,7 +42,7 @@ function createForcedPartition(context: RunContext, node: Node, since: EventId):
 export function moveNodeToNewPartition(context: RunContext, node: Node, since: EventId): void {
   const { world } = context;
   const partitions = [...world.partitions, createForcedPartition(context, node, since)];
-  Object.assign(world, { partitions });
+  updateState(world, { partitions });
   node.partition = partitions.length;
 }
 
@@ -91,7 +92,7 @@ export function makeForcedQuorumPartitionPrimary(
   const updatedPartitions = world.partitions.map((partition, index) =>
     index + 1 === survivor ? emptyPartition(partition) : partition,
   );
-  Object.assign(world, { partitions: updatedPartitions });
+  updateState(world, { partitions: updatedPartitions });
 }
 
 /** Retries a group that failed because the other side of the split held its disks (assumption). */
@@ -108,7 +109,7 @@ function retryFailedGroup(groupContext: GroupContext, since: EventId): void {
 function emptyPartition({ groups, resources }: Partition): Partition {
   return {
     groups: groups.map((group) => ({ ...group })),
-    resources: resources.map((resource) => ({
+    resources: resources.map((resource): ClusterResource => ({
       ...resource,
       state: { ...resource.state, value: 'offline' },
       failures: [],

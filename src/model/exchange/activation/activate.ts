@@ -23,6 +23,7 @@ import {
   type Rule,
   type RuleResult,
 } from '../../core/kernel/rule.ts';
+import { updateState } from '../../core/kernel/update-state.ts';
 import { refuseAlreadyInState, createRefusal, type Refusal } from '../../core/wording/refusals.ts';
 import {
   transportDumpsterContents,
@@ -324,7 +325,7 @@ export function resolveDivergedLogs(copyContext: PassiveCopyRunContext): void {
   const canDiscardLogs = tail.many <= depth;
   const kind = canDiscardLogs ? 'tail-discarded' : 'copy-diverged';
   const since = context.record(kind, copy.id, values, { because, rule: 'compare-logs' });
-  if (canDiscardLogs) Object.assign(copyState, { tail: null, hasHealed: canDiscardLogs });
+  if (canDiscardLogs) updateState(copyState, { tail: null, hasHealed: canDiscardLogs });
   else copyState.files = { value: 'unusable', since };
 }
 

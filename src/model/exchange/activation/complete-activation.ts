@@ -12,6 +12,7 @@ import { userActivityEventIds } from '../workload.ts';
 import type { DatabaseFiles } from '../state.ts';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import { causeIdsOf } from '../../core/kernel/rule.ts';
+import { updateState } from '../../core/kernel/update-state.ts';
 import { logContentOf, transportDumpsterContents } from '../replication/data-loss.ts';
 import { writeMailBurst } from '../replication/current-log.ts';
 import {
@@ -147,8 +148,8 @@ export function completeActivation(copyContext: PassiveCopyRunContext): void {
   group.deeds = group.deeds.filter((change) => change.log <= log);
   group.deliveries = group.deliveries.filter(({ first }) => first <= log);
   const newFiles = activeFilesFrom(copyState, fetched, hasLogsSinceBackup, since);
-  Object.assign(copyState, passiveCopyFrom(files, fetched, keepsOldCopy, since));
-  Object.assign(files, newFiles);
+  updateState(copyState, passiveCopyFrom(files, fetched, keepsOldCopy, since));
+  updateState(files, newFiles);
   context.cancel('damaged-page-read', database);
   copyState.activatedBy = activation.by;
   copyState.loss = addLosses(copyState.loss, loss);

@@ -3,7 +3,7 @@ import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
 import { getOrThrow } from '../../core/kernel/lookup.ts';
 import { nodeTaskHandler, taskHandlerFactory } from '../../handlers.ts';
 import { databaseCopyId } from '../../core/scenario/components.ts';
-import type { KeysOf, Subsystem, TaskKind } from '../../subsystem.ts';
+import type { KeysOf, Subsystem, TaskKind, Node } from '../../subsystem.ts';
 import { dagActions } from './actions.ts';
 import {
   activateBestCopy,
@@ -64,7 +64,7 @@ declare module '../../subsystem.ts' {
 export const dagSubsystem: Subsystem = {
   state: ({ scenario: { databases }, parts, nodes }, baseState) => ({
     purges: {},
-    nodes: baseState.nodes.map((node) => ({
+    nodes: baseState.nodes.map((node): Node => ({
       ...node,
       mayMount: initialValueWithoutCause(true),
       lastPermitted: INITIAL_EVENT_ID,

@@ -274,7 +274,7 @@ export function recordMailboxDeletionReplayed(copyContext: PassiveCopyRunContext
   const { id } = copyContext.copy;
   const purge = pendingMailboxDeletionOf(group);
   if (!purge || logReplayTime(replicationStateOf(copyContext), purge.log) > context.at) return;
-  group.deeds = group.deeds.map((change) =>
+  group.deeds = group.deeds.map((change): LoggedChange =>
     change === purge ? { ...change, isReplayed: true } : change,
   );
   const values = { group: id, afterMs: context.at - purge.at };

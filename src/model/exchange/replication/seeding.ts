@@ -21,7 +21,12 @@ import {
   passiveCopyHostOf,
 } from './copy-status.ts';
 import { currentLogPosition } from './copy-progress.ts';
-import { isCopyMountable, listPassiveCopyContexts, type PassiveCopyRunContext } from './state.ts';
+import {
+  isCopyMountable,
+  listPassiveCopyContexts,
+  type PassiveCopyRunContext,
+  type LoggedChange,
+} from './state.ts';
 
 /** Marks a copy as needing a reseed when one of its disks is replaced. */
 export function invalidateCopiesOnReplacedDisk(
@@ -134,7 +139,7 @@ export function startSeeding(copyContext: PassiveCopyRunContext): Refusal | null
   copyState.copying = { from: null, next: from };
   copyState.replaying = { from: null, next: from };
   // The seeded database already contains the changes in all earlier logs.
-  group.deeds = group.deeds.map((change) =>
+  group.deeds = group.deeds.map((change): LoggedChange =>
     change.kind === 'purge' && change.log < from ? { ...change, isReplayed: true } : change,
   );
   context.schedule(at + takesMs, 'seeding-ends', copy);

@@ -28,6 +28,7 @@ import type {
   SingleTargetAction,
   RunContext,
   World,
+  Node,
 } from '../../subsystem.ts';
 import { logFillPeriodOf, type LogProgress, type LogNumber, type LogStream } from './log-stream.ts';
 
@@ -368,7 +369,7 @@ export function initialReplicationState(
   baseWorld: World,
 ): ReplicationWorld & Pick<World, 'nodes'> {
   return {
-    nodes: baseWorld.nodes.map((node) => ({
+    nodes: baseWorld.nodes.map((node): Node => ({
       ...node,
       replicationService: initialValueWithoutCause('running'),
     })),

@@ -8,6 +8,7 @@ import type { Instant } from '../../core/kernel/instant.ts';
 import { LIMITS } from '../../core/kernel/limits.ts';
 import { getById } from '../../core/kernel/lookup.ts';
 import { eventReasonForUserAction, causeIdsOf } from '../../core/kernel/rule.ts';
+import { updateState } from '../../core/kernel/update-state.ts';
 import { inSentence, nameOf } from '../../core/wording/names.ts';
 import { createRefusal, type Refusal } from '../../core/wording/refusals.ts';
 import { describeSize } from '../../core/wording/size.ts';
@@ -242,7 +243,7 @@ function setFreeSpace(context: RunContext, disk: Disk, bytes: number, since: num
   for (const resolvedCopy of passiveCopiesUsingLogDisk(context, disk)) {
     const copy = getPassiveCopy(context.world, resolvedCopy);
     if (copy.lacksRoom)
-      Object.assign(copy, { lacksRoom: null, hasRoomSince: causeIdsOf(copy.lacksRoom, since) });
+      updateState(copy, { lacksRoom: null, hasRoomSince: causeIdsOf(copy.lacksRoom, since) });
   }
 }
 

@@ -18,6 +18,8 @@ import type {
   RunContext,
   Subsystem,
   TaskKind,
+  Disk,
+  World,
 } from '../../subsystem.ts';
 import {
   resetDiskLogCounts,
@@ -195,10 +197,10 @@ export const transactionLogSubsystem: Subsystem = {
           : [];
       return { stream, deleted: 0, inBackup: 0 };
     });
-    const world = { ...baseWorld, ownLogs };
+    const world: World = { ...baseWorld, ownLogs };
     for (const database of plan.allDatabases)
       setLastTruncatedLog({ plan, world }, database, plan.scenario.start);
-    const disks = baseWorld.disks.map((disk, number) => {
+    const disks = baseWorld.disks.map((disk, number): Disk => {
       const bytes = plan.scenario.disks[number]?.free;
       const room =
         bytes === undefined

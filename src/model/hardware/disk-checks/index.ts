@@ -6,7 +6,7 @@ import { getOrThrow, getById } from '../../core/kernel/lookup.ts';
 import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
 import { inSentence, nameOf } from '../../core/wording/names.ts';
 import { refuseAlreadyInState, createRefusal, type Refusal } from '../../core/wording/refusals.ts';
-import type { ButtonContext, RunContext, Subsystem } from '../../subsystem.ts';
+import type { ButtonContext, RunContext, Subsystem, Disk } from '../../subsystem.ts';
 
 /** Marks a disk as dirty, so that it is checked the next time it comes online. It stays in use. */
 function markDiskDirty(context: RunContext, id: string): Refusal | null {
@@ -36,7 +36,7 @@ const canBeMarked = ({ plan, world, part }: ButtonContext): boolean =>
 /** The subsystem that runs Chkdsk on dirty disks before they come online. */
 export const diskCheckSubsystem: Subsystem = {
   state: ({ scenario }, { disks }) => ({
-    disks: disks.map((disk, number) => ({
+    disks: disks.map((disk, number): Disk => ({
       ...disk,
       check: initialValueWithoutCause(scenario.disks[number]?.dirty ? 'needed' : 'none'),
     })),

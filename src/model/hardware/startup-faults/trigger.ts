@@ -7,7 +7,7 @@ import {
 } from '../../core/kernel/rule.ts';
 import type { RunContext } from '../../subsystem.ts';
 import { START_FAULT_DEFINITIONS } from './definitions.ts';
-import { startFaultOf } from './state.ts';
+import { startFaultOf, type StartFault } from './state.ts';
 
 /** The result of a start attempt that hit a start fault. */
 interface TriggeredStartFault {
@@ -33,7 +33,7 @@ export function triggerStartFault(
     { part, node, reason },
     { because: causeIdsOf(fault, since), rule: 'refuse-start' },
   );
-  context.world.startFaults = context.world.startFaults.map((other) =>
+  context.world.startFaults = context.world.startFaults.map((other): StartFault =>
     other === fault ? { ...other, isMet: true } : other,
   );
   const startResult = withFailureReason(

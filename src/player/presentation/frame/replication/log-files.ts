@@ -100,7 +100,7 @@ export function withUncopiedLogsLost(
 
 /** Returns the logs of a failed disk if no other copy is left. */
 export function withEveryLogLost(logs: readonly LogFileView[]): readonly LogFileView[] {
-  return withUncopiedLogsLost(logs, 'destroyed').map((file, place) =>
+  return withUncopiedLogsLost(logs, 'destroyed').map((file, place): LogFileView =>
     place === 0
       ? { ...stackOf(1, file.log + file.count - 1, 'lost'), isEveryLog: true }
       : // Only an activation asks the transport dumpster for mail, and that needs a surviving copy.
