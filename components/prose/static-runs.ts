@@ -1,5 +1,5 @@
 import type { ArticleSimulation } from '#authoring';
-import { formatAction, parseAction, parseTimedAction, type Plan, type Try } from '#model';
+import { formatAction, parseAction, parseTimedAction, type Plan, type ScriptedRun } from '#model';
 
 /** A simulation run shown as diagrams and text, for print and for readers without JavaScript. */
 export interface StaticFallbackRun {
@@ -17,7 +17,10 @@ function canonicalRunKey(plan: Plan, timedActions: readonly string[]): string {
     .join(', ');
 }
 
-function scriptedRunsWithIds(scriptedRuns: readonly Try[], ids: readonly string[]): readonly Try[] {
+function scriptedRunsWithIds(
+  scriptedRuns: readonly ScriptedRun[],
+  ids: readonly string[],
+): readonly ScriptedRun[] {
   return ids.flatMap((id) => scriptedRuns.find((scriptedRun) => scriptedRun.id === id) ?? []);
 }
 
@@ -48,7 +51,7 @@ export function staticFallbackRunsOf(
     const key = canonicalRunKey(plan, timedActions);
     if (runs.some((run) => canonicalRunKey(plan, run.timedActions) === key)) continue;
     const identicalRun = tries.find(
-      (candidate: Try) => canonicalRunKey(plan, candidate.do) === key,
+      (candidate: ScriptedRun) => canonicalRunKey(plan, candidate.do) === key,
     );
     runs.push({
       id: `${id}-story-${runs.length + 1}`,

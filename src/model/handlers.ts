@@ -32,8 +32,8 @@ export const actionHandlerFactory =
     perform: (context: RunContext, item: Item, action: HandledAction) => Refusal | null,
   ) =>
   (context: RunContext, action: HandledAction): Refusal | null => {
-    const { number } = getOrThrow(context.plan.parts, action.part);
-    return perform(context, getItems(context)[number] as Item, action);
+    const { index } = getOrThrow(context.plan.parts, action.part);
+    return perform(context, getItems(context)[index] as Item, action);
   };
 
 const nodes = ({ world }: RunContext): readonly Node[] => world.nodes;

@@ -121,7 +121,7 @@ function checkStorage({ plan, world }: InspectedCluster): Finding[] {
         }),
     );
     const disks = world.disks
-      .filter(({ number }) => plan.arrayOf[number] === array)
+      .filter(({ index }) => plan.arrayOf[index] === array)
       .map((disk) => {
         const isReadable = connected.some((node) => canAccessDisk(plan, world, node, disk).holds);
         const health = isReadable ? good('Healthy') : bad('Failed');
@@ -167,7 +167,7 @@ export const CHECKS: Readonly<Record<CheckId, Check>> = {
     run: ({ plan, world }) =>
       world.nodes.map((node) => ({
         part: node.id,
-        cells: [nameOf(plan, node.id), String(node.number + 1)],
+        cells: [nameOf(plan, node.id), String(node.index + 1)],
         ...nodeStatus(node),
       })),
   },

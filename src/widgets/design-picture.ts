@@ -32,9 +32,9 @@ export interface Design {
 const STANDBY_SITE_NAMES = ['Main site', 'Recovery site'];
 
 /** Returns the server of each copy of the data, starting with the active copy. */
-function serversWithCopies({ scenario, subject }: Plan): readonly string[] {
+function serversWithCopies({ scenario, mainGroup }: Plan): readonly string[] {
   const { databases, replicas, copies } = scenario;
-  const { owner } = subject;
+  const { owner } = mainGroup;
   if (databases[0]) return databases[0].copies.map(({ node }) => node);
   if (copies[0]) return [owner, copies[0].server ?? owner];
   return [owner, ...replicas.map(({ node }) => node).filter((node) => node !== owner)];
@@ -42,7 +42,7 @@ function serversWithCopies({ scenario, subject }: Plan): readonly string[] {
 
 export function designOf(scenario: Scenario): Design {
   const plan = planOf(scenario);
-  const { nodes, siteOf, homeOf } = plan;
+  const { nodes, siteOf, localNodeOf } = plan;
   const holders = serversWithCopies(plan);
   const dataDisks = scenario.disks.filter(({ holds }) => holds !== 'quorum');
   const isStandalone = nodes.length === 1;
@@ -50,9 +50,9 @@ export function designOf(scenario: Scenario): Design {
   const hasSharedStorage =
     !isStandalone &&
     !hasCopies &&
-    dataDisks.some((disk) => homeOf[scenario.disks.indexOf(disk)] === -1);
+    dataDisks.some((disk) => localNodeOf[scenario.disks.indexOf(disk)] === -1);
   const hasOwnDisks = hasCopies || (!hasSharedStorage && dataDisks.length > 0);
-  const standby = plan.copies.find(({ kind }) => kind.keptBy === 'standby')?.kind;
+  const standby = plan.copies.find(({ kind }) => kind.hostKind === 'standby')?.kind;
   const [activeRole, otherRole] =
     scenario.replicas.length > 0
       ? ['Primary', 'Replica']

@@ -35,20 +35,21 @@ export function mailboxServerStatus(
   resourceNameOf = ({ name }: ResolvedResource): string => name,
 ): string {
   const { plan, world } = cluster;
-  const { subject, quorum } = plan;
+  const { mainGroup, quorum } = plan;
   const machines = world.nodes.filter(isMember).map(({ id }) => {
     const roles = [
-      ownerOfGroup(cluster, subject) === id && 'Active',
+      ownerOfGroup(cluster, mainGroup) === id && 'Active',
       quorum?.group && ownerOfGroup(cluster, quorum.group) === id && 'Quorum Owner',
     ].filter(Boolean);
     return nameOf(plan, id) + (roles.length > 0 ? ` <${roles.join(', ')}>` : '');
   });
   const inState = (wanted: ResourceState) =>
-    resourceStatesOf(cluster, subject).filter(({ state }) => state === wanted);
-  const status = runCheck('groups', cluster).find(({ part }) => part === subject.id)?.status ?? '';
+    resourceStatesOf(cluster, mainGroup).filter(({ state }) => state === wanted);
+  const status =
+    runCheck('groups', cluster).find(({ part }) => part === mainGroup.id)?.status ?? '';
   const pending = inState('offline-pending').length > 0 ? 'Offline Pending' : 'Online Pending';
   return formatList({
-    Identity: subject.name,
+    Identity: mainGroup.name,
     State: status === 'Pending' ? pending : status,
     OperationalMachines: `{${machines.join(', ')}}`,
     FailedResources: `{${inState('failed').map(resourceNameOf).join(', ')}}`,

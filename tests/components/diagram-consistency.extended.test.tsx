@@ -55,7 +55,7 @@ function findProblems(run: NarratedRun): readonly string[] {
   const diagram = document.createElement('div');
   const lostLogs = new Set<string>();
   let lostMail = 0;
-  const problems = [...new Set(run.timeline.moments.map(({ at }) => at))].flatMap((at) => {
+  const problems = [...new Set(run.timeline.captions.map(({ at }) => at))].flatMap((at) => {
     const frame = run.frameAt(at);
     render(<Diagram frame={frame} detail="parts" isLive />, diagram);
     if (at >= numbersReusedAt) lostLogs.clear();

@@ -14,7 +14,7 @@ function serverOfStep(view: SimulationView): string | undefined {
   const ids = ['node' in event.values ? event.values.node : null, ...event.subject.split('.')];
   const named = plan.nodes.find((id) => ids.includes(id));
   const oldOwner =
-    (episode && intervalValueAtTime(timeline.owner, episode.from - 1)) ?? plan.subject.owner;
+    (episode && intervalValueAtTime(timeline.owner, episode.from - 1)) ?? plan.mainGroup.owner;
   const newOwner = plan.nodes.find((id) => id === frame.owner && id !== oldOwner);
   return isAtEnding(view) ? (newOwner ?? named) : (named ?? newOwner);
 }

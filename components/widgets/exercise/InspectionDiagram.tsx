@@ -48,7 +48,7 @@ function InspectedServer({
   const { tone, statusText, isChecked } = plan.quorum
     ? knowledgeOf(id)
     : { ...node, isChecked: true };
-  const group = knowledgeOf(plan.subject.id);
+  const group = knowledgeOf(plan.mainGroup.id);
   const isOwner = frame.owner === id && (group.isChecked || !plan.quorum);
   // A standalone server has no cluster checks, so its state and its service are always shown.
   const service =
@@ -58,7 +58,7 @@ function InspectedServer({
   const hosted =
     group.isChecked && !isOwner ? ({ tone: 'offline', statusText: 'not here' } as const) : group;
   const row = plan.quorum
-    ? { ...hosted, label: plan.subject.name }
+    ? { ...hosted, label: plan.mainGroup.name }
     : { ...service, label: 'Mailbox database' };
   return (
     <div>
@@ -76,7 +76,7 @@ function InspectedServer({
         isOwner={isOwner}
       >
         <Resource
-          id={plan.subject.id}
+          id={plan.mainGroup.id}
           label={row.label}
           tone={row.tone}
           statusText={row.statusText}

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Scenario, Try } from '#model';
+import type { Scenario, ScriptedRun } from '#model';
 import type { SimulationStore } from '#stores';
 import {
   getMistakeForSetting,
@@ -145,7 +145,7 @@ interface ResultColumn {
 }
 
 interface ResultsProps {
-  readonly tests: readonly Try[];
+  readonly tests: readonly ScriptedRun[];
   readonly columns: readonly ResultColumn[];
 }
 
@@ -215,7 +215,7 @@ function useColumns(
         : 'After your fixes';
     const columnOf = (title: string, configuration: typeof original): ResultColumn => {
       const cluster = scenarioForConfiguration(referenceScenario, configuration);
-      const cellOf = ({ id }: Try): readonly [string, ResultColumn['cells'][string]] => {
+      const cellOf = ({ id }: ScriptedRun): readonly [string, ResultColumn['cells'][string]] => {
         const verdict = verdictOf(cluster, referenceScenario, id);
         return [id, { text: describeTestResult(cluster, id), verdict }];
       };
@@ -240,11 +240,11 @@ export function FailoverTestPanel(props: TestPanelProps): VNode {
     watchedIds,
   );
   // A cause stays with the test that it explains, even if the reader then runs another test.
-  const [cause, setCause] = useState<{ failed: Try; suspect: InstallSetting } | null>(null);
+  const [cause, setCause] = useState<{ failed: ScriptedRun; suspect: InstallSetting } | null>(null);
   const { failed, suspect } = cause ?? { failed: lastFailed, suspect: null };
   const columns = useColumns(referenceScenario, configurations, suspect);
   // After a fix, only the tests that failed before need to be repeated.
-  const needsRunning = ({ id }: Try): boolean =>
+  const needsRunning = ({ id }: ScriptedRun): boolean =>
     !watchedIds.includes(id) && (!isFixed || columns[0]?.cells[id]?.verdict === 'failed');
   const isPassed = allTestsPass && !tries.some(needsRunning);
   const root = useRef<HTMLDivElement>(null);

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Scenario, Try } from '#model';
+import type { Scenario, ScriptedRun } from '#model';
 import { configurationWarningsFor } from '#model/schema';
 import {
   ALL_WIZARD_STEPS,
@@ -23,7 +23,7 @@ interface FailureDiagnosisProps {
   readonly referenceScenario: Scenario;
   readonly answers: InstallConfiguration;
   /** The failover test to diagnose. */
-  readonly failedTest: Try;
+  readonly failedTest: ScriptedRun;
   readonly suspect: InstallSetting | null;
   readonly setSuspect: (setting: InstallSetting) => void;
   readonly fix: (setting: InstallSetting) => void;
@@ -90,7 +90,7 @@ function CauseAndFix({
 }
 
 /** Describes the result of a test as a clause, such as `mail is unavailable for 45 s`. */
-function describeOutcome(cluster: Scenario, { id }: Try): string {
+function describeOutcome(cluster: Scenario, { id }: ScriptedRun): string {
   const { refusal, downtime } = runFailoverTest(cluster, id);
   if (refusal) return 'the mailbox server cannot be moved';
   if (downtime === null) return 'mail stays unavailable until an administrator fixes the problem';

@@ -30,13 +30,13 @@ function NodeRequests({ picture: { nodes } }: PictureProps): VNode {
         return (
           requests && (
             <div key={id} class="client-requests" data-place={place}>
-              <Requests leg="from-users" isFailing={isFailing} />
+              <Requests segmentClass="from-users" isFailing={isFailing} />
               <Requests
-                leg="on-network"
+                segmentClass="on-network"
                 direction={place ? 'right' : 'left'}
                 isFailing={isFailing}
               />
-              <Requests leg="on-cable" isFailing={isFailing} />
+              <Requests segmentClass="on-cable" isFailing={isFailing} />
               {isFailing && <Refusals />}
             </div>
           )
@@ -51,7 +51,7 @@ function LinkMessages({ picture: { nodes, link } }: PictureProps): VNode | null 
   const [forward, back] = nodes.map(({ messages }) => messages);
   if (!forward && !back) return null;
   return link === 'replication' ? (
-    <Requests leg="replicated" direction={forward ? 'right' : 'left'} />
+    <Requests segmentClass="replicated" direction={forward ? 'right' : 'left'} />
   ) : (
     <HeartbeatIcons interval={MESSAGE_INTERVAL_MS} forward={forward} back={back} />
   );

@@ -9,7 +9,7 @@ import {
   type Plan,
   type Scenario,
   type TimedAction,
-  type Try,
+  type ScriptedRun,
 } from '#model';
 import { didYouMean, findParameterConflicts, parseTimedActionWithHints } from '#model/schema';
 import {
@@ -30,7 +30,7 @@ export interface SimulationResult {
   /** True if --until sets the end of the printed run. */
   readonly hasTimeLimit: boolean;
   /** The scripted run (the scenario's `try` entry) that was executed, if any. */
-  readonly scriptedRun: Try | undefined;
+  readonly scriptedRun: ScriptedRun | undefined;
   readonly expectations: readonly ExpectationResult[];
   readonly invariantViolations: readonly { readonly at: Instant; readonly message: string }[];
 }
@@ -52,7 +52,7 @@ function loadWithOverrides(options: SimulateOptions, folders: readonly string[])
 function findScriptedRun(
   { id, tries }: Scenario,
   { scriptedRun, actions }: SimulateOptions,
-): Try | undefined {
+): ScriptedRun | undefined {
   if (scriptedRun === undefined) return actions.length === 0 ? tries[0] : undefined;
   const found = tries.find((candidate) => candidate.id === scriptedRun);
   if (found) return found;

@@ -42,17 +42,17 @@ const onConfigurationAdopted = (
 
 /** A disconnected network or site link no longer loses heartbeats at random. */
 function onPathCut(context: RunContext, { subject }: { readonly subject: string }): void {
-  if (context.world.traffic[subject]?.value.lost) schedulePacketLossBursts(context, subject);
+  if (context.world.impairments[subject]?.value.lost) schedulePacketLossBursts(context, subject);
 }
 
 /** The cluster's immediate reactions to recorded events. */
 export const clusterEventHandlers: EventHandlers = {
   'node-powered-off': onNodeOff,
   'node-shut-down': onNodeOff,
-  'node-booted': (context, { id: since, values }) => {
+  'node-booted': (context, { id: cause, values }) => {
     const node = nodeOf(context, values);
     node.restartBase = context.at;
-    if (!node.startsItself.value && !node.isDisabled) node.startsItself = { value: true, since };
+    if (!node.autoRestart.value && !node.isDisabled) node.autoRestart = { value: true, cause };
     if (!context.plan.quorum) startStandaloneServices(context, node);
   },
   'node-hung': (context, { values }) => suspendHungNodeTasks(context, nodeOf(context, values)),

@@ -22,42 +22,42 @@ function initialMember(plan: Plan, node: NodeHardware): ClusterMemberState {
   );
   return {
     service: initialValueWithoutCause('running'),
-    agreement: initialValueWithoutCause('settled'),
-    agreementSince: 0,
-    step: 'regroup-ends',
-    stepEndsAt: 0,
+    membershipStage: initialValueWithoutCause('settled'),
+    membershipStageSince: 0,
+    stageTask: 'regroup-ends',
+    stageEndsAt: 0,
     leader: node.id,
     paused: initialValueWithoutCause(false),
     leaving: initialValueWithoutCause('no'),
-    missing: [],
+    peersAwaitingRemoval: [],
     peers: nodes.map(() => initialValueWithoutCause('up')),
-    peersSince: INITIAL_EVENT_ID,
+    peersChangeEventId: INITIAL_EVENT_ID,
     interfaces: internalNetworks.map(() => initialValueWithoutCause('up')),
     heartbeatBases,
-    acrossBases: heartbeatBases,
+    crossSubnetHeartbeatBases: heartbeatBases,
     restartBase: 0,
-    startsItself: initialValueWithoutCause(true),
+    autoRestart: initialValueWithoutCause(true),
     isDisabled: false,
     configuration: initialValueWithoutCause('newest'),
     evicted: initialValueWithoutCause([]),
-    foundNone: INITIAL_EVENT_ID,
+    joinFailureEventId: INITIAL_EVENT_ID,
     partition: 0,
     knownVoters: initialVoters(plan),
     forced: false,
     forcedWith: [],
     hungCheck: null,
     hostStartsAt: 0,
-    fixedBy: null,
-    key: initialValueWithoutCause('none'),
-    claims: [],
-    cutOffAt: null,
+    fixQuorumEventId: null,
+    reservationKey: initialValueWithoutCause('none'),
+    staleResources: [],
+    isolatedAt: null,
   };
 }
 
 function initialLinkState(): HeartbeatLinkState {
   return {
     flowing: initialValueWithoutCause(true),
-    brokenBy: [],
+    interruptionCauses: [],
     lastHeard: 0,
     level: initialValueWithoutCause('heard'),
     expectedAt: -1,
@@ -77,7 +77,7 @@ function initialResource({ id, pollOffset }: ResolvedResource): ClusterResource 
     failures: [],
     health: initialValueWithoutCause('well'),
     desiredState: initialValueWithoutCause('online'),
-    aloneSince: null,
+    standbyMoveEventId: null,
   };
 }
 
@@ -90,7 +90,7 @@ function initialGroup({ id, owner }: ResolvedResourceGroup): ClusterGroup {
     movingTo: initialValueWithoutCause(null),
     failovers: [],
     leftOfflineBy: [],
-    awaitsForce: false,
+    needsForcedFailover: false,
   };
 }
 
@@ -106,15 +106,15 @@ export function initialCluster(
       ...disk,
       renewer: disk.reservation,
       renewalBase: getOrThrow(plan.renewalOffsets, disk.id),
-      givenUpSince: null,
+      releaseEventId: null,
     })),
     heartbeatLinks: plan.heartbeatLinks.map(initialLinkState),
     groups: plan.allGroups.map(initialGroup),
     resources: plan.allResources.map(initialResource),
     partitions: [],
     networkStates: plan.internalNetworks.map(() => initialValueWithoutCause('up')),
-    assessedAt: plan.heartbeatLinks.map(() => -1),
-    nextAssessment: -1,
+    interfaceUpdateTimes: plan.heartbeatLinks.map(() => -1),
+    nextInterfaceUpdateAt: -1,
     voters: initialValueWithoutCause(initialVoters(plan)),
     witnessHolder: initialValueWithoutCause(
       witness ? (witness.owner ?? plan.nodes[0] ?? null) : null,
@@ -122,9 +122,9 @@ export function initialCluster(
     witnessLostBy: null,
     witnessState: initialValueWithoutCause('there'),
     witnessStateAt: 0,
-    separate: [],
-    silences: {},
-    silencesTold: { networks: 0, link: 0 },
+    separatelyHostedResources: [],
+    lossBursts: {},
+    lossBurstCounts: { networks: 0, link: 0 },
     properties: NO_PROPERTY_OVERRIDES,
   };
 }

@@ -19,16 +19,16 @@ export function ownerOf({ nodes }: World, { owner }: ClusterGroup): Node {
 
 export function getGroupState(
   { groups }: Partition,
-  { number }: ResolvedResourceGroup,
+  { index }: ResolvedResourceGroup,
 ): ClusterGroup {
-  return groups[number] as ClusterGroup;
+  return groups[index] as ClusterGroup;
 }
 
 export function getResourceState(
   { resources }: Partition,
-  { number }: ResolvedResource,
+  { index }: ResolvedResource,
 ): ClusterResource {
-  return resources[number] as ClusterResource;
+  return resources[index] as ClusterResource;
 }
 
 /** Returns the group's resources on its owner: all of them, or only those moved to a standby. */
@@ -37,7 +37,7 @@ export function resourcesRunByOwner(
   { resources }: ResolvedResourceGroup,
 ): readonly ResolvedResource[] {
   const standbyResources = resources.filter(
-    (resource) => getResourceState(view, resource).aloneSince !== null,
+    (resource) => getResourceState(view, resource).standbyMoveEventId !== null,
   );
   return standbyResources.length > 0 ? standbyResources : resources;
 }
@@ -52,7 +52,7 @@ export function nodeReportsResourceOnline(
   const view = partitionOf(world, node.partition);
   const isOwner = getGroupState(view, group).owner.value === node.id;
   return (
-    node.claims.includes(resource.id) ||
+    node.staleResources.includes(resource.id) ||
     (isOwner && getResourceState(view, resource).state.value === 'online')
   );
 }

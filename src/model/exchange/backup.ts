@@ -32,7 +32,7 @@ export function performBackup(
   if (files.state.value !== 'mounted') return notOnlineRefusal(database, files.state.value);
   const { system } = node;
   if (system.value === 'hung') return refuseOperatingSystemNotRunning(node.id, 'hung');
-  if (files.backingUpSince !== null)
+  if (files.backupEventId !== null)
     return refuseAlreadyInState(context.plan, resource, 'being backed up');
   const because = causeIdsOf(system, state, files.state);
   beginBackup(context, database, node, { because, takesMs, isIncremental });
@@ -52,7 +52,7 @@ function beginBackup(
   const { id } = database;
   const files = databaseFilesOf(context.world, database);
   const values = { resource: id, takesMs, isIncremental };
-  files.backingUpSince = context.record(
+  files.backupEventId = context.record(
     'backup-started',
     id,
     values,
@@ -68,15 +68,15 @@ function beginBackup(
 export function abortBackup(
   context: RunContext,
   database: ResolvedResource,
-  since: readonly EventId[],
+  causes: readonly EventId[],
 ): void {
   const { id } = database;
   const files = databaseFilesOf(context.world, database);
-  const started = files.backingUpSince;
+  const started = files.backupEventId;
   if (started === null) return;
-  files.backingUpSince = null;
+  files.backupEventId = null;
   context.cancel('backup-ends', database);
-  const reason = { because: causeIdsOf(started, since), rule: 'back-up' };
+  const reason = { because: causeIdsOf(started, causes), rule: 'back-up' };
   context.record('backup-aborted', id, { resource: id }, reason);
 }
 
@@ -86,25 +86,25 @@ export function abortBackup(
  */
 function backupFaultOf(files: DatabaseFiles): EventId | undefined {
   const { pages, logsSinceBackup, damagedLogs, backupAt } = files;
-  if (!files.isBackupIncremental) return pages.value === 'damaged' ? pages.since : undefined;
-  if (logsSinceBackup.value === 'gone') return logsSinceBackup.since;
-  return damagedLogs.find(({ at }) => at >= backupAt)?.since;
+  if (!files.isBackupIncremental) return pages.value === 'damaged' ? pages.cause : undefined;
+  if (logsSinceBackup.value === 'gone') return logsSinceBackup.cause;
+  return damagedLogs.find(({ at }) => at >= backupAt)?.cause;
 }
 
 /** Completes a backup, after which a restore no longer needs older logs, or aborts it. */
 export function endBackup(context: RunContext, database: ResolvedResource): void {
   const { id } = database;
   const files = databaseFilesOf(context.world, database);
-  const { backingUpSince: started, pages, state } = files;
+  const { backupEventId: started, pages, state } = files;
   if (started === null) return;
   const fault = backupFaultOf(files);
   if (fault !== undefined) {
     abortBackup(context, database, [fault]);
     return;
   }
-  files.backingUpSince = null;
+  files.backupEventId = null;
   const because = causeIdsOf(started, pages, state);
-  const since = context.record('backup-ended', id, { resource: id }, { because, rule: 'back-up' });
+  const cause = context.record('backup-ended', id, { resource: id }, { because, rule: 'back-up' });
   files.backupAt = context.at;
-  files.logsSinceBackup = { value: 'kept', since };
+  files.logsSinceBackup = { value: 'kept', cause };
 }

@@ -1,9 +1,9 @@
 import { getById } from '../core/kernel/lookup.ts';
-import { standsForSite } from '../core/scenario/plan.ts';
+import { representsSite } from '../core/scenario/plan.ts';
 import type { ReadContext } from '../subsystem.ts';
 
 /** True if the server was lost with its site. A script can still power it on, but a reader cannot. */
 export const isServerDestroyed = ({ plan, world }: ReadContext, node: string): boolean =>
-  standsForSite(plan, node) &&
-  world.queueLostSince !== null &&
+  representsSite(plan, node) &&
+  world.queueLostEventId !== null &&
   getById(world.nodes, node).power.value === 'off';

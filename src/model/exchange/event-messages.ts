@@ -110,7 +110,7 @@ function describeServiceLevel(
   { values }: { readonly values: ExchangeEvents['service-lost'] },
   plan: Plan,
 ): Sentence {
-  const { length: databaseCount } = plan.movingDatabases;
+  const { length: databaseCount } = plan.dagDatabases;
   if (databaseCount > 0)
     return values.databasesLeft === null
       ? { text: 'All databases are dismounted', why: 'No users can access their mail.' }
@@ -207,7 +207,7 @@ export const exchangeEventMessages = {
   'service-level-changed': describeServiceLevel,
   'service-restored': ({ values: { group, outageMs, server } }, plan) => {
     const outage = `The outage lasted ${describeDuration(outageMs)}.`;
-    if (plan.movingDatabases.length > 0)
+    if (plan.dagDatabases.length > 0)
       return {
         text: 'All databases are available again',
         headline: result('online', 'mail is back for all users'),

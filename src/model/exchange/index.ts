@@ -80,13 +80,13 @@ const exchangeTasks = {
   },
   'backup-ends': { priority: TASK_PRIORITY.timeOut, run: resourceTaskHandler(endBackup) },
   'restore-ends': { priority: TASK_PRIORITY.timeOut, run: resourceTaskHandler(endRestore) },
-  'job-breaks-off': {
+  'job-interruption': {
     priority: TASK_PRIORITY.timeOut,
     run: resourceTaskHandler(interruptBackupJob),
   },
-  'address-forgotten': { priority: TASK_PRIORITY.timeOut, run: groupTaskHandler(expireArpCache) },
-  'clients-look': { priority: TASK_PRIORITY.client, run: updateClientAvailability },
-  'clients-return': { priority: TASK_PRIORITY.client, run: finishClientReconnection },
+  'arp-cache-expires': { priority: TASK_PRIORITY.timeOut, run: groupTaskHandler(expireArpCache) },
+  'client-availability-check': { priority: TASK_PRIORITY.client, run: updateClientAvailability },
+  'clients-reconnect': { priority: TASK_PRIORITY.client, run: finishClientReconnection },
   'queue-retries': { priority: TASK_PRIORITY.client, run: deliverQueuedMail },
 } satisfies Record<string, TaskKind>;
 

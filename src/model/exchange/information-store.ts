@@ -56,13 +56,13 @@ function isOnlyMailboxServerOnNode(
   return checkConditionForEveryItem(plan.mailboxServers, (group) => {
     if (group === ownGroup) return CONDITION_MET;
     const { owner } = getGroupState(view, group);
-    if (owner.value !== node.id) return conditionResultFromEvent(true, owner.since);
+    if (owner.value !== node.id) return conditionResultFromEvent(true, owner.cause);
     const servicesStopped = checkConditionForEveryItem(group.resources, (service) =>
       allowsAnotherMailboxServer(view, service),
     );
     const result = servicesStopped.holds
       ? servicesStopped
-      : conditionResult(false, [...servicesStopped.since, owner.since]);
+      : conditionResult(false, [...servicesStopped.since, owner.cause]);
     return withFailureReason(
       result,
       'Another clustered mailbox server is already running on this node.',
@@ -113,12 +113,12 @@ export function handleInformationStoreExit(
  */
 export function handleInformationStoreRestart(
   context: RunContext,
-  { id: since, values }: EventOf<'resource-started-outside'>,
+  { id: cause, values }: EventOf<'resource-started-outside'>,
 ): void {
   const { partition } = getById(context.world.nodes, values.node);
   for (const database of databasesOf(getOrThrow(context.plan.resources, values.resource))) {
     const state = getResourceState(partitionOf(context.world, partition), database);
-    if (state.state.value === 'online') state.health = { value: 'stopped', since };
+    if (state.state.value === 'online') state.health = { value: 'stopped', cause };
   }
 }
 
@@ -142,8 +142,8 @@ export function corruptDatabasePage(
     return refuseAlreadyInState(context.plan, resource, 'corrupt');
   if (files.file.value === 'gone') return refuseAlreadyInState(context.plan, resource, 'lost');
   const reason = eventReasonForUserAction(files.pages, files.file);
-  const since = context.record('database-damaged', resource, { resource }, reason);
-  files.pages = { value: 'damaged', since };
+  const cause = context.record('database-damaged', resource, { resource }, reason);
+  files.pages = { value: 'damaged', cause };
   scheduleCorruptPageRead(context, database);
   return null;
 }
@@ -165,7 +165,7 @@ const readPageRule: Rule<MountedDatabase> = {
   conditions: {
     'a page is damaged': ({ files }) => checkStateHasValue(files.pages, 'damaged'),
     'the database is mounted': ({ files }) => checkStateHasValue(files.state, 'mounted'),
-    'the store that has it mounted works': ({
+    'the Information Store is working': ({
       context,
       resource,
       resourceState,
@@ -204,7 +204,7 @@ export function scheduleCorruptPageReadAfterMount(
   context: RunContext,
   resource: ResolvedResource,
 ): void {
-  const files = context.world.databases[resource.databaseNumber];
+  const files = context.world.databases[resource.databaseIndex];
   if (files?.pages.value !== 'damaged') return;
   const readAt = files.pageReadAt ?? 0;
   // A read that is still due is scheduled again, because a hang of the previous owner cancels it.
@@ -218,10 +218,10 @@ export function scheduleCorruptPageReadAfterMount(
  */
 export function loseFilesOnReplacedDisk(
   context: RunContext,
-  { id: since, values }: EventOf<'disk-repaired'>,
+  { id: cause, values }: EventOf<'disk-repaired'>,
 ): void {
-  const disk = getOrThrow(context.plan.parts, values.disk).number;
-  const gone = { value: 'gone', since } as const;
+  const disk = getOrThrow(context.plan.parts, values.disk).index;
+  const gone = { value: 'gone', cause } as const;
   const { plan, world } = context;
   for (const database of plan.allDatabases) {
     const files = databaseFilesOf(world, database);
@@ -234,7 +234,7 @@ export function loseFilesOnReplacedDisk(
     failMountedDatabase(
       context,
       database,
-      [since],
+      [cause],
       'The database cannot find its files because the replacement disk is empty.',
     );
   }
@@ -246,7 +246,7 @@ export function loseFilesOnReplacedDisk(
  */
 export function recheckDatabaseWrites(context: RunContext): void {
   const { plan, world } = context;
-  if (plan.unwatchedDisks.length === 0) return;
+  if (plan.unmanagedDisks.length === 0) return;
   for (const database of plan.allDatabases)
     if (
       databaseFilesOf(world, database).state.value === 'mounted' &&
@@ -262,9 +262,9 @@ function diskAccessFailureOf(
 ): ConditionResult | null {
   const { disks, mountedBy } = databaseFilesOf(world, database);
   const node = getById(world.nodes, mountedBy);
-  for (const number of disks) {
-    if (!plan.unwatchedDisks.includes(number)) continue;
-    const access = canAccessDisk(plan, world, node, world.disks[number] as Disk);
+  for (const diskIndex of disks) {
+    if (!plan.unmanagedDisks.includes(diskIndex)) continue;
+    const access = canAccessDisk(plan, world, node, world.disks[diskIndex] as Disk);
     if (!access.holds) return access;
   }
   return null;
@@ -303,20 +303,20 @@ function failMountedDatabase(
 /** Fails a mounted database when it loses a disk that is missing from its resource dependencies. */
 export function failDatabasesOnLostDisk(
   context: RunContext,
-  { id: since, subject, values: { node } }: EventOf<'resource-offline' | 'resource-failed'>,
+  { id: cause, subject, values: { node } }: EventOf<'resource-offline' | 'resource-failed'>,
 ): void {
   const { plan, world } = context;
   const { disk } = getOrThrow(plan.resources, subject);
   if (disk === undefined) return;
-  const { number } = getOrThrow(plan.parts, disk);
+  const { index } = getOrThrow(plan.parts, disk);
   for (const database of plan.allDatabases) {
     const { disks, mountedBy } = databaseFilesOf(world, database);
-    const usesDisk = disks.includes(number) && mountedBy === node;
+    const usesDisk = disks.includes(index) && mountedBy === node;
     if (usesDisk && !database.dependsOn.includes(subject))
       failMountedDatabase(
         context,
         database,
-        [since],
+        [cause],
         'A disk that the database uses is no longer online.',
       );
   }

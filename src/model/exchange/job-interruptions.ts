@@ -15,39 +15,37 @@ function interruptionOf(
   database: ResolvedResource,
 ): readonly EventId[] | null {
   const { world } = context;
-  const { restoringSince, backingUpSince, jobNode, state, disks } = databaseFilesOf(
-    world,
-    database,
-  );
-  if (backingUpSince !== null && state.value !== 'mounted') return [state.since];
-  if (restoringSince === null) return null;
+  const { restoreEventId, backupEventId, jobNode, state, disks } = databaseFilesOf(world, database);
+  if (backupEventId !== null && state.value !== 'mounted') return [state.cause];
+  if (restoreEventId === null) return null;
   const node = getById(world.nodes, jobNode);
   const { owner } = getGroupState(partitionOf(world, node.partition), database.group);
-  if (node.service.value === 'stopped') return [node.service.since];
+  if (node.service.value === 'stopped') return [node.service.cause];
   const access = canAccessDisks(context, node, disks);
   if (!access.holds) return access.since;
-  return owner.value === jobNode ? null : [owner.since];
+  return owner.value === jobNode ? null : [owner.cause];
 }
 
 /** Interrupts a restore whose disk was replaced, even if the disk failed at the same instant. */
-export function interruptRestoresOnDisk(context: RunContext, id: string, since: EventId): void {
-  const disk = getOrThrow(context.plan.parts, id).number;
+export function interruptRestoresOnDisk(context: RunContext, id: string, cause: EventId): void {
+  const disk = getOrThrow(context.plan.parts, id).index;
   for (const database of context.plan.allDatabases)
     if (databaseFilesOf(context.world, database).disks.includes(disk))
-      interruptRestore(context, database, [since]);
+      interruptRestore(context, database, [cause]);
 }
 
 /** Schedules the immediate interruption of backups and restores that can no longer continue. */
 export function recheckBackupJobs(context: RunContext): void {
   for (const database of context.plan.allDatabases)
-    if (interruptionOf(context, database)) context.schedule(context.at, 'job-breaks-off', database);
+    if (interruptionOf(context, database))
+      context.schedule(context.at, 'job-interruption', database);
 }
 
 export function interruptBackupJob(context: RunContext, database: ResolvedResource): void {
   const because = interruptionOf(context, database);
   if (!because) return;
-  const { backingUpSince } = databaseFilesOf(context.world, database);
-  if (backingUpSince === null) interruptRestore(context, database, because);
+  const { backupEventId } = databaseFilesOf(context.world, database);
+  if (backupEventId === null) interruptRestore(context, database, because);
   else abortBackup(context, database, because);
 }
 
@@ -62,8 +60,8 @@ export function postponeDatabaseTasks(
 ): void {
   for (const database of context.plan.allDatabases) {
     const files = databaseFilesOf(context.world, database);
-    const { restoringSince, backingUpSince, jobNode, state, pageReadAt, mountedBy } = files;
-    const running = { restore: restoringSince !== null, backup: backingUpSince !== null };
+    const { restoreEventId, backupEventId, jobNode, state, pageReadAt, mountedBy } = files;
+    const running = { restore: restoreEventId !== null, backup: backupEventId !== null };
     if (jobNode === node && (running.restore || running.backup)) {
       const task = running.restore ? 'restore-ends' : 'backup-ends';
       context.cancel(task, database);

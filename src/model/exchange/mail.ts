@@ -6,17 +6,17 @@ import {
   type PeriodicSchedule,
 } from '../core/kernel/instant.ts';
 import { causeIdsOf } from '../core/kernel/rule.ts';
-import { standsForSite, type Plan } from '../core/scenario/plan.ts';
+import { representsSite, type Plan } from '../core/scenario/plan.ts';
 import type { EventOf, RunContext, World } from '../subsystem.ts';
 import { userActivityIntervals, userActivityEventIds } from './workload.ts';
 import type { MessageBatch } from './state.ts';
 
 /** True if the client-facing group is a mailbox server, and so has clients and mail. */
-export function hasMailboxServer({ mailboxServers, subject }: Plan): boolean {
-  return mailboxServers.includes(subject);
+export function hasMailboxServer({ mailboxServers, mainGroup }: Plan): boolean {
+  return mailboxServers.includes(mainGroup);
 }
 
-type MailWorld = Pick<World, 'mail' | 'writing'>;
+type MailWorld = Pick<World, 'mail' | 'activityPeriods'>;
 
 /** Counts of incoming messages by outcome. */
 export interface MailCount {
@@ -96,9 +96,10 @@ export function countDeliveredMessages(
   to: Instant,
 ): number {
   return world.mail.reduce((sum, batch) => {
-    const { fate, deliveredAt = -1 } = batch;
-    if (fate === 'prompt') return sum + countBatchMessages(plan, world, batch, from, to);
-    const isDeliveredInInterval = fate === 'late' && deliveredAt >= from && deliveredAt < to;
+    const { deliveryStatus, deliveredAt = -1 } = batch;
+    if (deliveryStatus === 'on-time') return sum + countBatchMessages(plan, world, batch, from, to);
+    const isDeliveredInInterval =
+      deliveryStatus === 'late' && deliveredAt >= from && deliveredAt < to;
     return isDeliveredInInterval
       ? sum + countBatchMessages(plan, world, batch, batch.from, to)
       : sum;
@@ -116,15 +117,17 @@ export function countMail(plan: Plan, world: MailWorld, at: Instant): MailCount 
   const startAt = world.mail[0]?.from ?? 0;
   const size = (batch: MessageBatch): number =>
     countBatchMessages(plan, world, batch, startAt, until);
-  const total = (fate: MessageBatch['fate']): number =>
-    world.mail.filter((batch) => batch.fate === fate).reduce((sum, batch) => sum + size(batch), 0);
+  const total = (deliveryStatus: MessageBatch['deliveryStatus']): number =>
+    world.mail
+      .filter((batch) => batch.deliveryStatus === deliveryStatus)
+      .reduce((sum, batch) => sum + size(batch), 0);
   const singles = world.mail.filter(({ isSingle }) => isSingle);
   const accepted =
     countArrivals(plan, world, startAt, until) +
     singles.reduce((sum, batch) => sum + size(batch), 0);
   const late = total('late');
-  const delivered = total('prompt') + late;
-  const waiting = total('waiting') + total('owed');
+  const delivered = total('on-time') + late;
+  const waiting = total('waiting') + total('awaiting-redelivery');
   const markedLost = total('lost');
   const accountedFor = delivered + waiting + markedLost;
   return {
@@ -143,40 +146,43 @@ function closeOpenBatch(world: MailWorld, at: Instant): readonly MessageBatch[] 
   );
 }
 
-function startBatch({ at, world }: RunContext, fate: MessageBatch['fate']): MessageBatch {
-  return { from: at, to: null, fate, since: world.service.since };
+function startBatch(
+  { at, world }: RunContext,
+  deliveryStatus: MessageBatch['deliveryStatus'],
+): MessageBatch {
+  return { from: at, to: null, deliveryStatus, cause: world.service.cause };
 }
 
 /** Starts to hold new messages in the transport queue. */
 export function startQueueingMail(context: RunContext): void {
   const { world } = context;
-  context.cancel('queue-retries', context.plan.subject);
+  context.cancel('queue-retries', context.plan.mainGroup);
   world.mail = [...closeOpenBatch(world, context.at), startBatch(context, 'waiting')];
 }
 
 /** Resumes immediate delivery, and schedules queued messages for the queue's next retry. */
 export function resumeMailDelivery(context: RunContext): void {
   const { world, plan, parameters } = context;
-  world.mail = [...closeOpenBatch(world, context.at), startBatch(context, 'prompt')];
+  world.mail = [...closeOpenBatch(world, context.at), startBatch(context, 'on-time')];
   const retrySchedule = { base: plan.queueOffset, period: parameters.queueRetryPeriod };
   context.schedule(
     firstTickAtOrAfter(retrySchedule, context.at + 1),
     'queue-retries',
-    plan.subject,
+    plan.mainGroup,
   );
 }
 
 /** Adds a single message on top of the regular workload. */
-export function receiveMessage({ at, world }: RunContext, since: EventId): void {
-  const fate = world.service.value === 'online' ? 'prompt' : 'waiting';
-  world.mail = [...world.mail, { from: at, to: at, fate, since, isSingle: true }];
+export function receiveMessage({ at, world }: RunContext, cause: EventId): void {
+  const deliveryStatus = world.service.value === 'online' ? 'on-time' : 'waiting';
+  world.mail = [...world.mail, { from: at, to: at, deliveryStatus, cause, isSingle: true }];
 }
 
 /** Delivers the queued messages if the service is online. */
 export function deliverQueuedMail(context: RunContext): void {
   const { world, plan } = context;
   if (world.service.value !== 'online') return;
-  const waiting = world.mail.filter(({ fate }) => fate === 'waiting');
+  const waiting = world.mail.filter(({ deliveryStatus }) => deliveryStatus === 'waiting');
   const messages = waiting.reduce(
     (sum, batch) =>
       sum + countBatchMessages(plan, world, batch, batch.from, batch.to ?? context.at),
@@ -184,19 +190,21 @@ export function deliverQueuedMail(context: RunContext): void {
   );
   const first = waiting[0];
   world.mail = world.mail.map((batch): MessageBatch =>
-    batch.fate === 'waiting' ? { ...batch, fate: 'late', deliveredAt: context.at } : batch,
+    batch.deliveryStatus === 'waiting'
+      ? { ...batch, deliveryStatus: 'late', deliveredAt: context.at }
+      : batch,
   );
   if (messages === 0 || !first) return;
   const firstArrivalAt = first.isSingle ? first.from : arrivalAfter(plan, world, first.from, 0);
-  const keptBy = world.queueLostSince === null ? null : 'senders';
+  const keptBy = world.queueLostEventId === null ? null : 'senders';
   const values = { messages, longestWaitMs: context.at - firstArrivalAt, keptBy } as const;
   const because = causeIdsOf(
     userActivityEventIds(world),
     waiting,
-    world.queueLostSince ?? INITIAL_EVENT_ID,
+    world.queueLostEventId ?? INITIAL_EVENT_ID,
   );
   const reason = { because, rule: 'retry-queue' };
-  context.record('queue-delivered', plan.subject.id, values, reason);
+  context.record('queue-delivered', plan.mainGroup.id, values, reason);
 }
 
 /** Loses the messages in the transport queue when the mailbox server's site is lost. */
@@ -205,25 +213,27 @@ export function loseQueuedMail(
   { id, values: { node } }: EventOf<'node-powered-off'>,
 ): void {
   const { world, plan, at } = context;
-  if (!standsForSite(plan, node) || world.queueLostSince !== null) return;
-  const waiting = closeOpenBatch(world, at).filter(({ fate }) => fate === 'waiting');
+  if (!representsSite(plan, node) || world.queueLostEventId !== null) return;
+  const waiting = closeOpenBatch(world, at).filter(
+    ({ deliveryStatus }) => deliveryStatus === 'waiting',
+  );
   const messages = waiting.reduce(
     (sum, batch) => sum + countBatchMessages(plan, world, batch, batch.from, batch.to ?? at),
     0,
   );
   const because = causeIdsOf(id, waiting);
-  const since = context.record(
+  const cause = context.record(
     'queue-lost',
-    plan.subject.id,
+    plan.mainGroup.id,
     { messages },
     { because, rule: 'lose-queue' },
   );
-  world.queueLostSince = since;
+  world.queueLostEventId = cause;
   if (waiting.length === 0) return;
   world.mail = closeOpenBatch(world, at).map((batch): MessageBatch =>
-    batch.fate === 'waiting' ? { ...batch, fate: 'lost', since } : batch,
+    batch.deliveryStatus === 'waiting' ? { ...batch, deliveryStatus: 'lost', cause } : batch,
   );
-  world.mail = [...world.mail, { from: at, to: null, fate: 'waiting', since }];
+  world.mail = [...world.mail, { from: at, to: null, deliveryStatus: 'waiting', cause }];
 }
 
 /** A point in the delivered mail: a time (`at`), plus `after` messages delivered at that time. */
@@ -245,10 +255,10 @@ function splitMailAt(
 ): readonly SplitBatch[] {
   let remaining = after;
   return world.mail.flatMap((batch): readonly SplitBatch[] => {
-    const { fate, from, to, deliveredAt } = batch;
+    const { deliveryStatus, from, to, deliveredAt } = batch;
     const older = { batch, isNewer: false };
     const newer = { batch, isNewer: true };
-    if (fate === 'waiting' || fate === 'owed') return [older];
+    if (deliveryStatus === 'waiting' || deliveryStatus === 'awaiting-redelivery') return [older];
     if (deliveredAt === at) {
       const size = countBatchMessages(plan, world, batch, from, to ?? at);
       const olderCount = Math.min(remaining, size);
@@ -271,24 +281,26 @@ function splitMailAt(
 }
 
 /** Redelivers the messages that the transport dumpster holds. */
-export function redeliverMail({ world, at }: RunContext, since: EventId): void {
+export function redeliverMail({ world, at }: RunContext, cause: EventId): void {
   world.mail = world.mail.map((batch): MessageBatch =>
-    batch.fate === 'owed' ? { ...batch, fate: 'late', since, deliveredAt: at } : batch,
+    batch.deliveryStatus === 'awaiting-redelivery'
+      ? { ...batch, deliveryStatus: 'late', cause, deliveredAt: at }
+      : batch,
   );
 }
 
-/** Marks the mail delivered after `boundary` as lost, or as awaiting redelivery (`owed`). */
+/** Marks the mail delivered after `boundary` as lost, or as awaiting redelivery. */
 export function markMailLostAfterPosition(
   { plan, world }: RunContext,
   boundary: MailSequencePosition,
-  fate: 'lost' | 'owed' = 'lost',
+  deliveryStatus: 'lost' | 'awaiting-redelivery' = 'lost',
 ): void {
   const [first] = world.mail;
   const { at } = boundary;
   const earlierBatches: MessageBatch[] =
-    first && at < first.from ? [{ ...first, from: at, to: first.from, fate }] : [];
+    first && at < first.from ? [{ ...first, from: at, to: first.from, deliveryStatus }] : [];
   const mail = splitMailAt(plan, world, boundary).map(({ batch, isNewer }): MessageBatch =>
-    isNewer ? { ...batch, fate } : batch,
+    isNewer ? { ...batch, deliveryStatus } : batch,
   );
   world.mail = [...earlierBatches, ...mail];
 }

@@ -11,7 +11,7 @@ import type { ReadContext } from '../subsystem.ts';
 
 export interface DamagedLog {
   readonly at: Instant;
-  readonly since: EventId;
+  readonly cause: EventId;
   /** Set if the log is missing rather than corrupt. `open` means the current log. */
   readonly missing?: 'open' | 'closed';
 }
@@ -23,20 +23,20 @@ export interface DatabaseFiles {
   mountedBy: string;
   /** The time of the last mount, or null if the database was mounted before the run began. */
   mountedAt: Instant | null;
-  mountedSince: EventId;
+  mountEventId: EventId;
   /** The standby server that now hosts the mailboxes, or null if they have not moved. */
-  home: ValueWithCause<string | null>;
+  standbyServer: ValueWithCause<string | null>;
   logsToReplay: number;
   /** The starting point of log replay: the checkpoint, the last backup or the passive copy's position. */
-  countedFrom: 'checkpoint' | 'backup' | 'copy';
+  replayStart: 'checkpoint' | 'backup' | 'copy';
   /** True if the logs to replay include the latest write. */
   hasNewestLogs: boolean;
   /** The indexes of the disks that hold the database and its logs. */
   disks: readonly number[];
   /** Set while a passive copy is being activated, which prevents mounting. */
-  replacedSince: EventId | null;
+  activationEventId: EventId | null;
   /** The events that filled the log disk. Null while there is space for the next log. */
-  lacksRoom: readonly EventId[] | null;
+  logDiskFullCauses: readonly EventId[] | null;
   /** The database file, which is lost when its disk is replaced. */
   file: ValueWithCause<'kept' | 'gone'>;
   /** The logs that recovery needs after a dirty shutdown. */
@@ -44,17 +44,17 @@ export interface DatabaseFiles {
   /** Corrupt or missing logs, oldest first. */
   damagedLogs: readonly DamagedLog[];
   /** The event that last put this database's missing log files back. */
-  logsReturnedSince: EventId;
+  logsReturnedEventId: EventId;
   /** Whether the logs written since the last backup still exist. A restore replays them. */
   logsSinceBackup: ValueWithCause<'kept' | 'gone'>;
   /** The passive copy's logs, up to time `until`, for a restore when the originals are lost. */
-  copiedLogs: { readonly until: Instant; readonly since: readonly EventId[] } | null;
+  copiedLogs: { readonly until: Instant; readonly causes: readonly EventId[] } | null;
   /** The time of the last dismount. */
   stoppedAt: Instant;
   /** The event that started the running restore. */
-  restoringSince: EventId | null;
+  restoreEventId: EventId | null;
   /** The event that started the running backup. */
-  backingUpSince: EventId | null;
+  backupEventId: EventId | null;
   /** True if the running backup copies only the logs. */
   isBackupIncremental: boolean;
   /** The node that runs the backup or restore. Only meaningful while one is running. */
@@ -73,10 +73,10 @@ export interface DatabaseFiles {
 export interface MessageBatch {
   readonly from: Instant;
   readonly to: Instant | null;
-  /** The delivery outcome. `prompt`: on time. `owed`: lost from the mailbox, but due for redelivery. */
-  readonly fate: 'prompt' | 'waiting' | 'late' | 'owed' | 'lost';
+  /** `awaiting-redelivery` means lost from the mailbox, but still in the transport dumpster. */
+  readonly deliveryStatus: 'on-time' | 'waiting' | 'late' | 'awaiting-redelivery' | 'lost';
   /** The event that stopped or resumed delivery at `from`. */
-  readonly since: EventId;
+  readonly cause: EventId;
   /** The time at which delayed messages were delivered. */
   readonly deliveredAt?: Instant;
   /** True for a single message sent by an action, on top of the regular workload. */
@@ -95,16 +95,16 @@ export interface ExchangeWorld {
   clientsBackAt: Instant | null;
   mail: readonly MessageBatch[];
   /** Set once the site's Hub Transport server is lost, so new mail waits with its senders. */
-  queueLostSince: EventId | null;
+  queueLostEventId: EventId | null;
   /** The node to which routers send traffic for the client-facing IP address. */
-  addressKnownAt: ValueWithCause<string>;
+  arpCacheNode: ValueWithCause<string>;
 }
 
 export function databaseFilesOf(
   { databases }: ExchangeWorld,
-  { databaseNumber }: ResolvedResource,
+  { databaseIndex }: ResolvedResource,
 ): DatabaseFiles {
-  return databases[databaseNumber] as DatabaseFiles;
+  return databases[databaseIndex] as DatabaseFiles;
 }
 
 /** Returns the disks that hold a database's file or its logs, or all its disks if none matches. */
@@ -125,29 +125,29 @@ declare module '../subsystem.ts' {
 
 function initialDatabaseFiles(
   plan: Plan,
-  { group: { owner }, filesOn }: ResolvedResource,
+  { group: { owner }, fileDisks }: ResolvedResource,
 ): DatabaseFiles {
   return {
     state: initialValueWithoutCause('mounted'),
     mountedBy: owner,
     mountedAt: null,
-    mountedSince: INITIAL_EVENT_ID,
-    home: initialValueWithoutCause(null),
+    mountEventId: INITIAL_EVENT_ID,
+    standbyServer: initialValueWithoutCause(null),
     logsToReplay: 0,
-    countedFrom: 'checkpoint',
+    replayStart: 'checkpoint',
     hasNewestLogs: true,
-    disks: filesOn,
-    replacedSince: null,
-    lacksRoom: null,
+    disks: fileDisks,
+    activationEventId: null,
+    logDiskFullCauses: null,
     file: initialValueWithoutCause('kept'),
     logs: initialValueWithoutCause('kept'),
     damagedLogs: [],
-    logsReturnedSince: INITIAL_EVENT_ID,
+    logsReturnedEventId: INITIAL_EVENT_ID,
     logsSinceBackup: initialValueWithoutCause('kept'),
     copiedLogs: null,
     stoppedAt: 0,
-    restoringSince: null,
-    backingUpSince: null,
+    restoreEventId: null,
+    backupEventId: null,
     isBackupIncremental: false,
     jobNode: owner,
     jobEndsAt: 0,
@@ -166,8 +166,8 @@ export function initialExchangeState(plan: Plan): ExchangeWorld {
     serviceSince: 0,
     databasesLeft: null,
     clientsBackAt: null,
-    mail: [{ from: 0, to: null, fate: 'prompt', since: INITIAL_EVENT_ID }],
-    queueLostSince: null,
-    addressKnownAt: initialValueWithoutCause(plan.subject.owner),
+    mail: [{ from: 0, to: null, deliveryStatus: 'on-time', cause: INITIAL_EVENT_ID }],
+    queueLostEventId: null,
+    arpCacheNode: initialValueWithoutCause(plan.mainGroup.owner),
   };
 }

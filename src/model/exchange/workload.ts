@@ -20,11 +20,11 @@ interface ActivityPeriod extends ValueWithCause<boolean> {
   readonly from: Instant;
 }
 
-type ActivityWorld = Pick<World, 'writing'>;
+type ActivityWorld = Pick<World, 'activityPeriods'>;
 
 /** Returns the current period of user activity. Its `value` is true if users are active. */
-export function currentUserActivity({ writing }: ActivityWorld): ActivityPeriod {
-  return writing.at(-1) as ActivityPeriod;
+export function currentUserActivity({ activityPeriods }: ActivityWorld): ActivityPeriod {
+  return activityPeriods.at(-1) as ActivityPeriod;
 }
 
 /** Returns the events that last started or stopped log generation, for use as causes. */
@@ -40,13 +40,13 @@ interface Span {
 
 /** Returns the intervals between two times in which users were active. */
 export function userActivityIntervals(
-  { writing }: ActivityWorld,
+  { activityPeriods }: ActivityWorld,
   from: Instant,
   to: Instant,
 ): readonly Span[] {
-  return writing.flatMap((period, index) => {
+  return activityPeriods.flatMap((period, index) => {
     const begin = Math.max(period.from, from);
-    const end = Math.min(writing[index + 1]?.from ?? to, to);
+    const end = Math.min(activityPeriods[index + 1]?.from ?? to, to);
     return period.value && begin < end ? [{ from: begin, to: end }] : [];
   });
 }
@@ -69,8 +69,8 @@ function setUserActivity(context: RunContext, group: string, isActive: boolean):
         : 'Simulated user activity has already stopped.',
     );
   const kind = isActive ? 'writing-started' : 'writing-stopped';
-  const since = context.record(kind, group, { group }, eventReasonForUserAction(before));
-  world.writing = [...world.writing, { from: at, value: isActive, since }];
+  const cause = context.record(kind, group, { group }, eventReasonForUserAction(before));
+  world.activityPeriods = [...world.activityPeriods, { from: at, value: isActive, cause }];
   return null;
 }
 
@@ -80,11 +80,11 @@ export const workloadSubsystem: Subsystem = {
     const initialPeriod: ActivityPeriod = {
       from: Number.NEGATIVE_INFINITY,
       value: true,
-      since: INITIAL_EVENT_ID,
+      cause: INITIAL_EVENT_ID,
     };
     const startsIdle = scenario.parameters.usersWrite === 0;
     return {
-      writing: startsIdle
+      activityPeriods: startsIdle
         ? [initialPeriod, { ...initialPeriod, from: 0, value: false } satisfies ActivityPeriod]
         : [initialPeriod],
     };
@@ -117,7 +117,7 @@ export const workloadEventMessages = {
 declare module '../subsystem.ts' {
   interface World {
     /** The periods in which users were active or idle, oldest first. */
-    writing: readonly ActivityPeriod[];
+    activityPeriods: readonly ActivityPeriod[];
   }
   interface EventPayloads {
     'writing-stopped': { group: string };

@@ -1,5 +1,5 @@
 import { getById } from '../core/kernel/lookup.ts';
-import { standsForSite } from '../core/scenario/plan.ts';
+import { representsSite } from '../core/scenario/plan.ts';
 import type { Actions } from '../subsystem.ts';
 import { nodeActionHandler } from '../handlers.ts';
 import { setDeviceWorking } from './device-failures.ts';
@@ -19,7 +19,7 @@ export const hardwareActions: Actions = {
     targetKinds: ['node'],
     button: {
       label: ({ plan, part }) =>
-        standsForSite(plan, part) ? 'Destroy the main site' : `Power off ${part}`,
+        representsSite(plan, part) ? 'Destroy the main site' : `Power off ${part}`,
       causesFault: true,
       isAvailable: ({ world, part }) => getById(world.nodes, part).power.value === 'on',
     },

@@ -1,7 +1,7 @@
 import { isCausedByAction } from '../core/kernel/rule.ts';
 import { defineLogOnlyMessage, defineUndetectedFaultMessage } from '../handlers.ts';
 import { getOrThrow, getById } from '../core/kernel/lookup.ts';
-import { standsForSite, type ResolvedStoragePath, type Plan } from '../core/scenario/plan.ts';
+import { representsSite, type ResolvedStoragePath, type Plan } from '../core/scenario/plan.ts';
 import { fault, happensTo, repair, type Headline } from '../core/wording/headlines.ts';
 import {
   diskName,
@@ -98,7 +98,7 @@ export const hardwareEventMessages = {
       ? you('power off', values.node)
       : { text: `${values.node} loses power` }),
     headline: fault(
-      standsForSite(plan, values.node)
+      representsSite(plan, values.node)
         ? 'the main site is destroyed'
         : happensTo(values.node, 'loses power', 'lose power'),
     ),

@@ -11,13 +11,13 @@ export function freezeNode(context: RunContext, node: Node): Refusal | null {
   const { system } = node;
   if (system.value === 'hung') return refuseAlreadyInState(context.plan, node.id, 'hung');
   if (system.value !== 'up') return refuseOperatingSystemNotRunning(node.id, system.value);
-  const since = context.record(
+  const cause = context.record(
     'node-hung',
     node.id,
     { node: node.id },
     eventReasonForUserAction(system),
   );
-  node.system = { value: 'hung', since };
+  node.system = { value: 'hung', cause };
   node.hungAt = context.at;
   return null;
 }
@@ -28,12 +28,12 @@ export function unfreezeNode(context: RunContext, node: Node): Refusal | null {
   if (system.value === 'up') return refuseAlreadyInState(context.plan, node.id, 'up');
   if (system.value !== 'hung') return refuseOperatingSystemNotRunning(node.id, system.value);
   const hungMs = context.at - node.hungAt;
-  const since = context.record(
+  const cause = context.record(
     'node-woke',
     node.id,
     { node: node.id, hungMs },
     eventReasonForUserAction(system),
   );
-  node.system = { value: 'up', since };
+  node.system = { value: 'up', cause };
   return null;
 }

@@ -50,7 +50,7 @@ function impairmentButton(
     causesFault: true,
     isLatent: hasSpareNetwork,
     isAvailable: (buttonContext) =>
-      buttonContext.world.traffic[buttonContext.part]?.value.passes !== 'nothing' &&
+      buttonContext.world.impairments[buttonContext.part]?.value.passes !== 'nothing' &&
       isAvailable(buttonContext),
     ...(argument !== undefined && { argumentChoices: () => [argument] }),
   };
@@ -64,7 +64,7 @@ export const impairmentActions = {
       (name) => `Block heartbeats on ${name}`,
       (buttonContext) =>
         hasHeartbeats(buttonContext) &&
-        buttonContext.world.traffic[buttonContext.part]?.value.passes !== 'all-but-heartbeats',
+        buttonContext.world.impairments[buttonContext.part]?.value.passes !== 'all-but-heartbeats',
     ),
     perform: (context, { part }) =>
       addImpairment(context, part, { passes: 'all-but-heartbeats' }, [
@@ -91,7 +91,7 @@ export const impairmentActions = {
       (name) => `Drop 30% of heartbeats on ${name}`,
       (buttonContext) =>
         hasHeartbeats(buttonContext) &&
-        !buttonContext.world.traffic[buttonContext.part]?.value.lost,
+        !buttonContext.world.impairments[buttonContext.part]?.value.lost,
       '30%',
     ),
     perform: (context, { part, amount }) =>
@@ -104,7 +104,7 @@ export const impairmentActions = {
       (name) => `Delay replies on ${name}`,
       (buttonContext) =>
         hasHeartbeats(buttonContext) &&
-        !buttonContext.world.traffic[buttonContext.part]?.value.delay,
+        !buttonContext.world.impairments[buttonContext.part]?.value.delay,
       '2s',
     ),
     perform: (context, { part, amount }) =>

@@ -57,6 +57,6 @@ export function initialHardware(plan: Plan): HardwareState & NodesAndDisks {
       reservation: initialValueWithoutCause(ownerOf(id)),
     })),
     witness: initialValueWithoutCause('working'),
-    traffic: NO_IMPAIRMENTS,
+    impairments: NO_IMPAIRMENTS,
   };
 }

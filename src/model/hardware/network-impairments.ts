@@ -8,8 +8,8 @@ import type { NetworkImpairments } from './state.ts';
 
 const UNIMPAIRED: NetworkImpairments = { passes: 'all', lost: 0, delay: 0 };
 
-function impairmentsOf({ traffic }: World, part: string): NetworkImpairments {
-  return traffic[part]?.value ?? UNIMPAIRED;
+function impairmentsOf({ impairments }: World, part: string): NetworkImpairments {
+  return impairments[part]?.value ?? UNIMPAIRED;
 }
 
 /** True if traffic on a network, cable or site link is blocked, dropped or delayed. */
@@ -28,10 +28,10 @@ function setImpairments<Name extends ImpairmentEventKind>(
   reconnectedBy = INITIAL_EVENT_ID,
 ): void {
   const { world } = context;
-  const because = causeIdsOf(world.traffic[part]?.since ?? INITIAL_EVENT_ID, reconnectedBy);
+  const because = causeIdsOf(world.impairments[part]?.cause ?? INITIAL_EVENT_ID, reconnectedBy);
   const rule = reconnectedBy === INITIAL_EVENT_ID ? null : 'mend';
-  const since = context.record(kind, part, values, { because, rule });
-  world.traffic = { ...world.traffic, [part]: { value: impairments, since } };
+  const cause = context.record(kind, part, values, { because, rule });
+  world.impairments = { ...world.impairments, [part]: { value: impairments, cause } };
 }
 
 /** Adds a firewall block, packet loss or delay to a connection, keeping its other impairments. */

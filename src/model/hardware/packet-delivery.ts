@@ -17,13 +17,13 @@ export const NO_IMPAIRMENTS: ImpairmentsByComponent = {};
 
 type PacketKind = 'data' | 'heartbeats';
 
-function canPassPart({ traffic }: World, part: string, packets: PacketKind): ConditionResult {
-  const impairments = traffic[part];
+function canPassPart(world: World, part: string, packets: PacketKind): ConditionResult {
+  const impairments = world.impairments[part];
   if (!impairments) return CONDITION_MET;
   const { passes } = impairments.value;
   return conditionResultFromEvent(
     passes === 'all' || (passes !== 'nothing' && packets === 'data'),
-    impairments.since,
+    impairments.cause,
   );
 }
 
@@ -36,7 +36,7 @@ function canPassCable(
   packets: PacketKind,
 ): ConditionResult {
   return anyOf(
-    getOrThrow(plan.uplinks, networkInterfaceIdOf(plan, node.number, network)),
+    getOrThrow(plan.uplinks, networkInterfaceIdOf(plan, node.index, network)),
     (uplink) =>
       every(isUplinkWorking(plan, world, uplink), canPassPart(world, uplink.cable, packets)),
   );
@@ -46,7 +46,7 @@ function canPassCable(
 type Endpoint = NodeHardware | number | undefined;
 
 const siteOf = ({ siteOf: sites }: Plan, endpoint: Endpoint): number | undefined =>
-  typeof endpoint === 'object' ? sites[endpoint.number] : endpoint;
+  typeof endpoint === 'object' ? sites[endpoint.index] : endpoint;
 
 /** True if traffic crosses the link between two sites. Site -1 (a third location) bypasses it. */
 function crossesLink(plan: Plan, from: Endpoint, to: Endpoint): boolean {
@@ -64,7 +64,7 @@ export function canPacketsPass(
   network: string,
   packets: PacketKind,
 ): ConditionResult {
-  if (world.traffic === NO_IMPAIRMENTS) return CONDITION_MET;
+  if (world.impairments === NO_IMPAIRMENTS) return CONDITION_MET;
   return every(
     canPassPart(world, network, packets),
     canPassCable(plan, world, from, network, packets),

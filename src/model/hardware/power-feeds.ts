@@ -19,7 +19,7 @@ const losePowerRule: Rule<NodeRuleContext> = {
   name: 'lose-power',
   conditions: {
     ...hasPower,
-    'none of its feeds works': ({ context: { plan, world }, node }) => {
+    'no power feed is working': ({ context: { plan, world }, node }) => {
       return not(hasWorkingPowerFeed(plan, world, node.id));
     },
   },
@@ -29,15 +29,15 @@ const losePowerRule: Rule<NodeRuleContext> = {
 const powerReturnsRule: Rule<NodeRuleContext> = {
   name: 'power-returns',
   conditions: {
-    'the node is off because its feeds were': ({ node }) => {
+    'the node is off because of a power failure': ({ node }) => {
       return conditionResultFromEvent(
         node.power.value === 'off' && node.waitsForPower,
-        node.power.since,
+        node.power.cause,
       );
     },
-    'one of its feeds works': ({ context: { plan, world }, node }) =>
+    'a power feed is working': ({ context: { plan, world }, node }) =>
       hasWorkingPowerFeed(plan, world, node.id),
-    'it starts by itself when power returns': ({ context: { parameters } }) =>
+    'the node powers on automatically when power returns': ({ context: { parameters } }) =>
       parameters.powerReturnsOn === 1 ? CONDITION_MET : CONDITION_NOT_MET,
   },
 };
@@ -46,8 +46,8 @@ const powerReturnsRule: Rule<NodeRuleContext> = {
 const shutDownRule: Rule<NodeRuleContext> = {
   name: 'shut-down',
   conditions: {
-    'it is shutting down': ({ node }) => checkStateHasValue(node.system, 'shutting-down'),
-    'its cluster service has stopped': ({ node }) => checkStateHasValue(node.service, 'stopped'),
+    'the node is shutting down': ({ node }) => checkStateHasValue(node.system, 'shutting-down'),
+    'the cluster service has stopped': ({ node }) => checkStateHasValue(node.service, 'stopped'),
   },
 };
 
@@ -71,17 +71,17 @@ export function completeShutdown(context: RunContext, node: Node): void {
   const verdict = evaluateRule(shutDownRule, { context, node });
   if (!verdict.holds) return;
   const reason = eventReasonFromRule(shutDownRule, verdict);
-  const since = context.record('node-shut-down', node.id, { node: node.id }, reason);
-  node.power = { value: 'off', since };
-  node.system = { value: 'down', since };
-  if (node.waitsForPower) powerOn(context, node, { because: [since], rule: 'restart' });
+  const cause = context.record('node-shut-down', node.id, { node: node.id }, reason);
+  node.power = { value: 'off', cause };
+  node.system = { value: 'down', cause };
+  if (node.waitsForPower) powerOn(context, node, { because: [cause], rule: 'restart' });
 }
 
 /** Crashes a node with Stop error 0x9E. It keeps power and restarts automatically (assumption). */
 export function crashNode(context: RunContext, node: Node, because: readonly EventId[]): EventId {
   const reason = { because: causeIdsOf(because), rule: 'watchdog' };
-  const since = context.record('node-crashed', node.id, { node: node.id }, reason);
-  node.system = { value: 'booting', since };
+  const cause = context.record('node-crashed', node.id, { node: node.id }, reason);
+  node.system = { value: 'booting', cause };
   context.schedule(context.at + bootTime(context, node), 'boot-ends', node);
-  return since;
+  return cause;
 }

@@ -17,7 +17,7 @@ import { hasWorkingPowerFeed, isUplinkWorking } from './uplinks.ts';
 
 /** Holds if one of an interface's cables leads to a working switch. */
 function hasLink(plan: Plan, world: World, node: NodeHardware, network: string): ConditionResult {
-  const uplinks = getOrThrow(plan.uplinks, networkInterfaceIdOf(plan, node.number, network));
+  const uplinks = getOrThrow(plan.uplinks, networkInterfaceIdOf(plan, node.index, network));
   return anyOf(uplinks, (uplink) => isUplinkWorking(plan, world, uplink));
 }
 
@@ -38,10 +38,10 @@ export function isConnectedToNetwork(
 export function canReachSite(
   { siteOf }: Plan,
   world: World,
-  { number }: NodeHardware,
+  { index }: NodeHardware,
   site: number | undefined,
 ): ConditionResult {
-  return siteOf.length === 0 || site === -1 || siteOf[number] === site
+  return siteOf.length === 0 || site === -1 || siteOf[index] === site
     ? CONDITION_MET
     : checkStateHasValue(world.link, 'connected');
 }
@@ -74,7 +74,8 @@ export function isInterfaceHealthy(
 ): ConditionResult {
   const connected = isConnectedToNetwork(plan, world, node, network);
   const { role } = getById(plan.scenario.networks, network);
-  if (world.traffic === NO_IMPAIRMENTS || !connected.holds || role === 'internal') return connected;
+  if (world.impairments === NO_IMPAIRMENTS || !connected.holds || role === 'internal')
+    return connected;
   const reachesExternalHost = (candidate: NodeHardware): ConditionResult =>
     every(
       isConnectedToNetwork(plan, world, candidate, network),
@@ -101,7 +102,7 @@ export function canReachOnNetwork(
   network: string,
 ): ConditionResult {
   const wired = isWired(plan, world, from, to, network);
-  return world.traffic === NO_IMPAIRMENTS || !wired.holds
+  return world.impairments === NO_IMPAIRMENTS || !wired.holds
     ? wired
     : every(wired, canPacketsPass(plan, world, [from, to], network, 'data'));
 }
@@ -118,7 +119,7 @@ function isWired(
     hasLink(plan, world, from, network),
     hasLink(plan, world, to, network),
     checkStateHasValue(getOrThrow(world.networks, network), 'up'),
-    canReachSite(plan, world, from, plan.siteOf[to.number]),
+    canReachSite(plan, world, from, plan.siteOf[to.index]),
   );
 }
 
@@ -168,7 +169,7 @@ export function canReachDisk(
   node: NodeHardware,
   disk: PhysicalDisk,
 ): ConditionResult {
-  const arrayReachable = canReachStorageArray(plan, world, node, plan.arrayOf[disk.number]);
+  const arrayReachable = canReachStorageArray(plan, world, node, plan.arrayOf[disk.index]);
   return every(arrayReachable, checkStateHasValue(disk.state, 'working'));
 }
 
@@ -183,7 +184,7 @@ export function canAccessDisk(
   disk: PhysicalDisk,
 ): ConditionResult {
   const diskReachable = canReachDisk(plan, world, node, disk);
-  const root = plan.scenario.disks[disk.number]?.root;
+  const root = plan.scenario.disks[disk.index]?.root;
   return root === undefined
     ? diskReachable
     : every(diskReachable, checkStateHasValue(getById(world.disks, root).state, 'working'));

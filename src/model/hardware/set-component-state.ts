@@ -41,10 +41,10 @@ export function setComponentState<Kind extends EventKind, Value extends string>(
   },
 ): Refusal | null {
   const { kind, part, values, why = () => '' } = event;
-  const { value: before, since } = getOrThrow(states, key);
+  const { value: before, cause } = getOrThrow(states, key);
   if (before === value) return refuseAlreadyInState(context.plan, part, value);
-  states[key] = { value, since };
-  const reason = { because: causeIdsOf(since), rule: null, why: why() };
-  states[key] = { value, since: context.record(kind, part, values, reason) };
+  states[key] = { value, cause };
+  const reason = { because: causeIdsOf(cause), rule: null, why: why() };
+  states[key] = { value, cause: context.record(kind, part, values, reason) };
   return null;
 }

@@ -25,25 +25,25 @@ export interface RunProgress {
 
 /** Returns the time of the next action or scheduled task, or undefined if none is pending. */
 export function nextScheduledTime({ actions, state }: RunProgress): Instant | undefined {
-  const action = actions[state.done]?.at;
-  const task = peek(state.agenda)?.at;
+  const action = actions[state.processedActionCount]?.at;
+  const task = peek(state.taskQueue)?.at;
   return action === undefined || task === undefined ? (action ?? task) : Math.min(action, task);
 }
 
 /** Executes the next user action or scheduled task. At equal times, the action runs first. */
 function step(context: RunContextImpl, { actions, state, refusals }: RunProgress): void {
-  const task = peek(state.agenda);
-  const nextAction = actions[state.done];
+  const task = peek(state.taskQueue);
+  const nextAction = actions[state.processedActionCount];
   if (nextAction && (!task || nextAction.at <= task.at)) {
-    state.done += 1;
+    state.processedActionCount += 1;
     context.priority = TASK_PRIORITY.action;
     const reason = performAction(context, nextAction.action);
     if (reason) refusals.push({ ...nextAction, reason: withServerNames(context.plan, reason) });
   } else if (task) {
-    state.agenda.pop();
+    state.taskQueue.pop();
     const { priority, run } = allTasks[task.kind] as TaskKind;
     context.priority = priority;
-    run(context, task.subject, task.index);
+    run(context, task.targetIndex, task.index);
   }
 }
 

@@ -60,7 +60,7 @@ export function startRun(run: Run): RunProgress {
 
 /** Restores a run from a snapshot, with the events that precede it. */
 function resume({ run, occurrences }: Execution, snapshot: Snapshot): RunProgress {
-  const events = occurrences.slice(0, snapshot.happened);
+  const events = occurrences.slice(0, snapshot.eventCount);
   return {
     plan: run.plan,
     actions: sortedActionsOf(run),
@@ -79,7 +79,7 @@ function executeUntil(run: Run, until: Instant): Execution {
   advanceRun(progress, until, () => {
     if (events.length - eventCountAtSnapshot < EVENTS_BETWEEN_SNAPSHOTS) return;
     eventCountAtSnapshot = events.length;
-    snapshots.push({ ...copyState(state), happened: events.length });
+    snapshots.push({ ...copyState(state), eventCount: events.length });
   });
   const unfinished = nextScheduledTime(progress) !== undefined;
   return { run, occurrences: events, refusals, steadyAt: state.at, unfinished, snapshots };

@@ -26,7 +26,7 @@ export class IncrementalRun {
 
   copy(): IncrementalRun {
     const { plan, state, events, firstId = 0 } = this.#progress;
-    const copiedState: RunState = { ...copyState(state), done: 0 };
+    const copiedState: RunState = { ...copyState(state), processedActionCount: 0 };
     return new IncrementalRun({
       plan,
       actions: [],
@@ -71,7 +71,7 @@ export class IncrementalRun {
   perform(action: Action, at: Instant): Refusal | null {
     this.advanceTo(at - 1);
     const { plan, state, events, firstId = 0 } = this.#progress;
-    state.done = 0;
+    state.processedActionCount = 0;
     const refusals: RunProgress['refusals'] = [];
     advanceRun(
       { plan, actions: [{ at, action }], state, events, firstId, refusals },

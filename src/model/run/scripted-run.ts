@@ -1,11 +1,14 @@
 import { parseTimedAction } from './actions/parse.ts';
 import type { TimedAction } from './actions/types.ts';
 import type { Plan } from '../core/scenario/plan.ts';
-import type { Try, Scenario } from '../core/scenario/types.ts';
+import type { ScriptedRun, Scenario } from '../core/scenario/types.ts';
 import { execute, type Execution } from './execute.ts';
 
 /** Parses the actions in a scenario's `try` entry and converts their delays to absolute times. */
-export function actionsOfScriptedRun(plan: Plan, scriptedRun: Pick<Try, 'do'>): TimedAction[] {
+export function actionsOfScriptedRun(
+  plan: Plan,
+  scriptedRun: Pick<ScriptedRun, 'do'>,
+): TimedAction[] {
   const { start } = plan.scenario;
   return scriptedRun.do.map((text) => {
     const { after, action } = parseTimedAction(plan, text);
@@ -14,7 +17,7 @@ export function actionsOfScriptedRun(plan: Plan, scriptedRun: Pick<Try, 'do'>): 
 }
 
 /** Executes a scripted run, which is one of a scenario's `try` entries. */
-export function runTry(plan: Plan, scriptedRun: Pick<Try, 'do'>): Execution {
+export function runTry(plan: Plan, scriptedRun: Pick<ScriptedRun, 'do'>): Execution {
   return execute({ plan, actions: actionsOfScriptedRun(plan, scriptedRun) });
 }
 

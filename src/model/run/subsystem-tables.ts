@@ -23,7 +23,7 @@ const taskIndexByName = Object.fromEntries(
 export interface Task extends QueueEntry {
   readonly kind: number;
   /** The index of the component that the task applies to, among the components of its kind. */
-  readonly subject: number;
+  readonly targetIndex: number;
   /** Distinguishes tasks with the same kind and subject. Must be below 1,000. */
   readonly index: number;
 }
@@ -35,13 +35,13 @@ export interface Task extends QueueEntry {
 export function createTask(
   at: Instant,
   name: keyof Tasks,
-  { place, number }: ScheduledTaskTarget,
+  { fileOrder, index: targetIndex }: ScheduledTaskTarget,
   index: number,
 ): Task {
   const kind = taskIndexByName[name];
   const { priority } = allTasks[kind] as NumberedTask;
-  const order = ((priority * 5_000 + place) * 200 + kind) * 1_000 + index;
-  return { at, order, kind, subject: number, index };
+  const order = ((priority * 5_000 + fileOrder) * 200 + kind) * 1_000 + index;
+  return { at, order, kind, targetIndex, index };
 }
 
 type EventHandler = (context: RunContext, event: SimulationEvent) => void;

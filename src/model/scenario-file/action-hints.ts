@@ -80,8 +80,8 @@ function hintFor(
   [verb = '', target = '']: readonly string[],
 ): UnknownNameHintBuilder {
   return (given, names, reference) => {
-    const meant = verbMeantBy(plan, verb, target);
-    if (meant !== undefined) return `did you mean "${meant}"?`;
+    const suggestion = verbMeantBy(plan, verb, target);
+    if (suggestion !== undefined) return `did you mean "${suggestion}"?`;
     const part = findPart(plan, given);
     const verbs = part ? alternativeVerbs(verb, part.kind) : [];
     if (part && verbs.length > 0)

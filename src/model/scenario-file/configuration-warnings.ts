@@ -126,11 +126,11 @@ const databaseDisks: WarningCheck = (scenario) => {
     componentsById(scenario),
   );
   const databases = allResources.filter(({ type }) => type === 'mailbox-database');
-  return databases.flatMap(({ id, dependsOn, dependsOnAny, filesOn }) => {
-    if (filesOn.length === 0) {
+  return databases.flatMap(({ id, dependsOn, dependsOnAny, fileDisks }) => {
+    if (fileDisks.length === 0) {
       return `The database "${id}" has no disk dependency. Add a dependency on each disk that holds its files (${DISK_DEPENDENCY_SOURCE})`;
     }
-    return filesOn
+    return fileDisks
       .map((number) => scenario.disks[number]?.id ?? '')
       .filter((disk) => dependsOnAny || !dependsOn.includes(resourceOfDisk[disk]?.id ?? ''))
       .map(

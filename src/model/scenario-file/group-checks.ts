@@ -58,7 +58,7 @@ function dependenciesByResource(
   const resources = definedItemsWithIndex(group.resources).map(([, resource]) => resource);
   const { informationStoreNeedsSystemAttendant: storeNeedsAttendant } =
     resolveFileParameters(file).values;
-  const attendants = resources.filter(
+  const systemAttendants = resources.filter(
     ({ type }) => storeNeedsAttendant === 1 && type === 'system-attendant',
   );
   return new Map(
@@ -69,7 +69,7 @@ function dependenciesByResource(
           ...definedItemsWithIndex(resource['depends-on']),
           ...definedItemsWithIndex(resource['depends-on-any']),
         ].map(([, id]) => id),
-        ...(resource.type === 'information-store' ? idsOf(attendants) : []),
+        ...(resource.type === 'information-store' ? idsOf(systemAttendants) : []),
       ],
     ]),
   );

@@ -51,11 +51,11 @@ export function parseParameter(
   value: unknown,
 ): { readonly name: ParameterName; readonly value: number } {
   if (!isParameterName(name)) {
-    const meant = parameterMeantBy(name);
+    const suggestion = parameterMeantBy(name);
     const setActionSyntax = setActionSyntaxFor(name);
     throw new ParameterError(
       setActionSyntax === undefined
-        ? `there is no parameter "${name}"; ${meant ? `did you mean "${meant}"?` : didYouMean(name, PARAMETER_NAMES)}`
+        ? `there is no parameter "${name}"; ${suggestion ? `did you mean "${suggestion}"?` : didYouMean(name, PARAMETER_NAMES)}`
         : `"${name}" is a cluster property, not a parameter; set it with an action: --do "TIME ${setActionSyntax}"`,
     );
   }

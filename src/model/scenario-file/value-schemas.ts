@@ -152,8 +152,8 @@ export function oneOf<const Word extends string>(
 ): v.GenericSchema<Word> {
   return v.picklist(words, ({ input }) => {
     const given = typeof input === 'string' ? input : '';
-    const meant = words.find((word) => word === synonyms[given.toLowerCase()]);
-    return `${describeValue(input)} is not a valid value; ${meant ? `use "${meant}"` : didYouMean(given, words)}`;
+    const suggestion = words.find((word) => word === synonyms[given.toLowerCase()]);
+    return `${describeValue(input)} is not a valid value; ${suggestion ? `use "${suggestion}"` : didYouMean(given, words)}`;
   });
 }
 

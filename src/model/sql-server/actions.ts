@@ -97,70 +97,70 @@ const setProcessState = (to: 'hung' | 'stopped'): ActionDefinition['perform'] =>
     const { process } = sql;
     if (process.value === to || process.value === 'stopped')
       return refuseAlreadyInState(context.plan, sql.id, process.value);
-    const since = context.record(
+    const cause = context.record(
       `sql-server-${to}`,
       sql.id,
       { node: node.id },
       eventReasonForUserAction(process),
     );
-    if (isSqlServerHealthy(sql)) sql.stillSince = context.at;
-    sql.process = { value: to, since };
+    if (isSqlServerHealthy(sql)) sql.unresponsiveSince = context.at;
+    sql.process = { value: to, cause };
     return null;
   });
 
 const stallHealthCheck = sqlServerAction(({ context, sql, node }) => {
   if (!isSqlServerHealthy(sql)) return refuseAlreadyInState(context.plan, sql.id, 'unresponsive');
-  const since = context.record(
+  const cause = context.record(
     'queries-stuck',
     sql.id,
     { node: node.id },
     eventReasonForUserAction(sql.queries),
   );
-  sql.stillSince = context.at;
-  sql.queries = { value: 'stuck', since };
+  sql.unresponsiveSince = context.at;
+  sql.queries = { value: 'stuck', cause };
   return null;
 });
 
 /** Makes SQL Server responsive again. `bootEvent` is given if a node restart was the cause. */
 function makeResponsive(replica: Replica, bootEvent?: EventId): void {
   const { context, sql, node } = replica;
-  const { process, leaseEndsAt, stillSince } = sql;
+  const { process, leaseEndsAt, unresponsiveSince } = sql;
   const hasBooted = bootEvent !== undefined;
   const isNewProcess = hasBooted || process.value === 'stopped';
   const values = {
     node: node.id,
-    stillMs: context.at - stillSince,
+    stillMs: context.at - unresponsiveSince,
     leaseEnded:
       process.value === 'hung' &&
       leaseEndsAt !== null &&
-      leaseEndsAt > stillSince &&
+      leaseEndsAt > unresponsiveSince &&
       leaseEndsAt <= context.at,
     ...(isNewProcess && ({ startedBy: hasBooted ? 'boot' : 'administrator' } as const)),
   };
   const reason = eventReasonForUserAction(sql.process, sql.queries, bootEvent ?? []);
-  const since = context.record('sql-server-answers', sql.id, values, reason);
-  sql.process = { value: 'runs', since };
-  sql.queries = { value: 'answered', since };
+  const cause = context.record('sql-server-answers', sql.id, values, reason);
+  sql.process = { value: 'runs', cause };
+  sql.queries = { value: 'answered', cause };
   resumeAvailabilityGroupStart(replica);
 }
 
 /** Starts SQL Server when its node boots, which clears any earlier fault. */
 export function startSqlServerOnBoot(
   context: RunContext,
-  { id: since, values }: EventOf<'node-booted'>,
+  { id: cause, values }: EventOf<'node-booted'>,
 ): void {
   const replica = replicaOnNode(context, values.node);
-  if (replica && !isSqlServerHealthy(replica.sql)) makeResponsive(replica, since);
+  if (replica && !isSqlServerHealthy(replica.sql)) makeResponsive(replica, cause);
 }
 
 /** Clears a SQL Server instance's primary role and lease when its node stops. */
 export function stopSqlServerWithNode(
   context: RunContext,
-  { id: since, values }: EventOf<'node-powered-off' | 'node-shut-down' | 'node-crashed'>,
+  { id: cause, values }: EventOf<'node-powered-off' | 'node-shut-down' | 'node-crashed'>,
 ): void {
   const sql = replicaOnNode(context, values.node)?.sql;
   if (!sql) return;
-  sql.isPrimary = { value: false, since };
+  sql.isPrimary = { value: false, cause };
   sql.leaseEndsAt = null;
   sql.healthEndsAt = null;
 }
@@ -173,21 +173,21 @@ const setDataMovement = (to: 'on' | 'suspended'): ActionDefinition['perform'] =>
     if (sql.movement.value === to)
       return refuseAlreadyInState(context.plan, sql.id, to === 'on' ? 'resumed' : to);
     const reason = eventReasonForUserAction(sql.movement);
-    const since =
+    const cause =
       to === 'on'
-        ? context.record('replica-resumed', sql.id, { node, own: sql.own }, reason)
+        ? context.record('replica-resumed', sql.id, { node, own: sql.divergedCommits }, reason)
         : context.record('replica-suspended', sql.id, { node }, reason);
-    sql.movement = { value: to, since };
+    sql.movement = { value: to, cause };
     // The replica reconnects in the same way as one that lost its session.
-    sql.session = { value: 'lost', since };
+    sql.session = { value: 'lost', cause };
     sql.silentSince = context.at;
     // A deadline before `silentSince` means that no session timeout is running.
     sql.sessionEndsAt = context.at - 1;
     context.cancel('session-ends', sql);
     if (to === 'on') return null;
     stopReceivingCommits(replica);
-    sql.isSynchronized = { value: false, since };
-    updatePossibleOwners(context, since);
+    sql.isSynchronized = { value: false, cause };
+    updatePossibleOwners(context, cause);
     return null;
   });
 
@@ -257,7 +257,7 @@ export const sqlServerActions: Actions = {
         return refuseAlreadyInState(context.plan, sql.id, 'started');
       makeResponsive(replica);
       if (sql.isPrimary.value)
-        relinquishPrimaryRole(replica, 'poll', 'SQL Server has restarted.', sql.process.since);
+        relinquishPrimaryRole(replica, 'poll', 'SQL Server has restarted.', sql.process.cause);
       return null;
     }),
   },
@@ -274,10 +274,10 @@ export const sqlServerActions: Actions = {
     targetKinds: ['sql-server'],
     button: sqlButton(
       'isRepair',
-      (node, { sql: { own } }) =>
-        own === 0
+      (node, { sql: { divergedCommits } }) =>
+        divergedCommits === 0
           ? `Resume data movement to ${node}`
-          : `Resume ${node} (discard ${describeCount(own, 'transaction')})`,
+          : `Resume ${node} (discard ${describeCount(divergedCommits, 'transaction')})`,
       ({ sql }) => sql.movement.value === 'suspended',
     ),
     perform: setDataMovement('on'),

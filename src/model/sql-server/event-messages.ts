@@ -184,7 +184,7 @@ export const sqlServerEventMessages = {
   'session-lost': {
     // Commits do not wait for an asynchronous replica, so losing one matters less.
     logLevel: ({ subject }, { scenario, parts }) =>
-      scenario.replicas[parts[subject]?.number ?? 0]?.commits === 'synchronous'
+      scenario.replicas[parts[subject]?.index ?? 0]?.commits === 'synchronous'
         ? 'decision'
         : 'step',
     sqlErrorNumbers: ({ values }) =>

@@ -69,7 +69,7 @@ function canTakePrimaryRole({ context, sql }: Replica): ConditionResult {
   const { id, isSynchronized } = sql;
   return conditionResultFromEvent(
     context.world.primary.value === id || isSynchronized.value,
-    isSynchronized.since,
+    isSynchronized.cause,
   );
 }
 
@@ -80,7 +80,7 @@ function canTakePrimaryRole({ context, sql }: Replica): ConditionResult {
 function becomePrimary(replica: Replica, onlineEvent: EventId): void {
   const { context, sql, node } = replica;
   const { world, at } = context;
-  const { value: previousPrimary, since: previousPrimarySince } = world.primary;
+  const { value: previousPrimary, cause: previousPrimarySince } = world.primary;
   const { state, resourceState } = availabilityGroupInReplicaPartition(replica);
   const values = {
     node: node.id,
@@ -88,29 +88,29 @@ function becomePrimary(replica: Replica, onlineEvent: EventId): void {
     hadFailed: resourceState.failures.some(({ id }) => id > previousPrimarySince),
     // Only a forced failover changes the primary role and the group owner in the same event.
     isForced:
-      state.owner.since === previousPrimarySince && previousPrimarySince !== INITIAL_EVENT_ID,
+      state.owner.cause === previousPrimarySince && previousPrimarySince !== INITIAL_EVENT_ID,
   };
   const reason = { because: causeIdsOf(onlineEvent, sql.isSynchronized), rule: 'take-role' };
-  const since = context.record('became-primary', sql.id, values, reason);
+  const cause = context.record('became-primary', sql.id, values, reason);
   world.commits = { count: confirmedCommitCount(context), since: null };
-  world.primary = { value: sql.id, since };
+  world.primary = { value: sql.id, cause };
   updateState(sql, {
-    isPrimary: { value: true, since },
+    isPrimary: { value: true, cause },
     leaseSince: at,
     healthSince: at,
     leaseEndsAt: null,
     healthEndsAt: null,
-    session: { value: 'open', since },
+    session: { value: 'open', cause },
     silentSince: null,
-    isSynchronized: { value: true, since },
-    has: null,
+    isSynchronized: { value: true, cause },
+    receivedCommits: null,
     catchUpSince: null,
   });
   for (const secondary of getSecondaryReplicas(context)) {
     const { sql: other } = secondary;
     // An asynchronous replica counts as synchronised only while it is the primary.
     if (other.commits === 'asynchronous' && other.isSynchronized.value)
-      other.isSynchronized = { value: false, since };
+      other.isSynchronized = { value: false, cause };
     // A secondary keeps its session only if it can open a new connection to the new primary.
     if (
       other.session.value === 'open' &&
@@ -118,19 +118,19 @@ function becomePrimary(replica: Replica, onlineEvent: EventId): void {
       !faultBlockingNewConnections(secondary)
     )
       continue;
-    other.session = { value: 'lost', since };
+    other.session = { value: 'lost', cause };
     stopReceivingCommits(secondary);
     other.silentSince ??= at;
     if (other.isSynchronized.value && canRecordReplicaSyncState(replica))
-      other.isSynchronized = { value: false, since };
+      other.isSynchronized = { value: false, cause };
   }
-  updatePossibleOwners(context, since);
+  updatePossibleOwners(context, cause);
 }
 
-function stepDown(context: RunContext, { id, system }: Node, since: EventId): void {
+function stepDown(context: RunContext, { id, system }: Node, cause: EventId): void {
   const sql = replicaOnNode(context, id)?.sql;
   // A frozen node does not know yet that it has lost the role.
-  if (sql?.isPrimary.value && system.value !== 'hung') sql.isPrimary = { value: false, since };
+  if (sql?.isPrimary.value && system.value !== 'hung') sql.isPrimary = { value: false, cause };
 }
 
 /** The cluster resource behaviour of an availability group. Its owner is the primary replica. */
@@ -154,12 +154,12 @@ export const availabilityGroupBehaviour: ResourceBehaviour = {
   onlineDuration: ({ primaryOnlineDuration }) => primaryOnlineDuration,
   offlineDuration: ({ primaryOnlineDuration }) => primaryOnlineDuration,
   failedAttemptDuration: ({ sqlServerAnswerTimeout }) => sqlServerAnswerTimeout,
-  onOnline(context, _resource, { id }, since) {
+  onOnline(context, _resource, { id }, cause) {
     const replica = replicaOnNode(context, id);
-    if (replica) becomePrimary(replica, since);
+    if (replica) becomePrimary(replica, cause);
   },
-  onOffline: (context, _resource, node, since) => stepDown(context, node, since),
-  onTerminated: (context, _resource, node, since) => stepDown(context, node, since),
+  onOffline: (context, _resource, node, cause) => stepDown(context, node, cause),
+  onTerminated: (context, _resource, node, cause) => stepDown(context, node, cause),
   isServing: (readContext) => canConfirmCommits(readContext),
 };
 
@@ -199,7 +199,7 @@ export function failAvailabilityGroupStartEarly(
 /** Records why each responsive secondary did not take over a group that stays offline. */
 export function recordWhyFailoverDidNotOccur(
   context: RunContext,
-  { id: since, subject }: Pick<SimulationEvent, 'id' | 'subject'>,
+  { id: cause, subject }: Pick<SimulationEvent, 'id' | 'subject'>,
 ): void {
   const { plan } = context;
   if (plan.scenario.replicas.length === 0 || availabilityGroupResourceOf(plan).group.id !== subject)
@@ -207,7 +207,7 @@ export function recordWhyFailoverDidNotOccur(
   for (const replica of getSecondaryReplicas(context)) {
     const obstacle = autoFailoverBlockerOf(replica);
     if (obstacle === null || !isReplicaResponsive(replica).holds) continue;
-    const reason = { because: causeIdsOf(since, replica.sql.isSynchronized), rule: 'take-role' };
+    const reason = { because: causeIdsOf(cause, replica.sql.isSynchronized), rule: 'take-role' };
     context.record('takeover-refused', replica.sql.id, { node: replica.node.id, obstacle }, reason);
   }
 }
@@ -223,7 +223,7 @@ export function awaitsManualFailover({ context, sql, node }: Replica<ReadContext
   const { desiredState } = getResourceState(partitionState, resource);
   const isLeftOffline =
     (state.desiredState.value !== 'online' || desiredState.value === 'offline') &&
-    !state.awaitsForce &&
+    !state.needsForcedFailover &&
     !isPrimaryOnline(context).holds &&
     !ownerNotReadyRefusal(groupContext);
   const isActiveMember = node.service.value === 'running' && !node.paused.value;
@@ -231,12 +231,12 @@ export function awaitsManualFailover({ context, sql, node }: Replica<ReadContext
 }
 
 /** Marks the group and its offline resources to come online on the target node. */
-function requestAllOnline({ group, state, partitionState }: GroupContext, since: EventId): void {
+function requestAllOnline({ group, state, partitionState }: GroupContext, cause: EventId): void {
   for (const target of [
     state,
     ...group.resources.map((resource) => getResourceState(partitionState, resource)),
   ])
-    if (target.desiredState.value === 'offline') target.desiredState = { value: 'online', since };
+    if (target.desiredState.value === 'offline') target.desiredState = { value: 'online', cause };
 }
 
 /**
@@ -261,21 +261,21 @@ export function performManualFailover({
   const { properties } = world;
   const groupContext = groupContextForAdminRequest(context, group);
   const { state } = groupContext;
-  if (state.awaitsForce) return FORCED_FAILOVER_REQUIRED_REFUSAL;
-  updatePossibleOwners(context, sql.isSynchronized.since, sql.id);
+  if (state.needsForcedFailover) return FORCED_FAILOVER_REQUIRED_REFUSAL;
+  updatePossibleOwners(context, sql.isSynchronized.cause, sql.id);
   const isOwner = state.owner.value === node;
   const refusal = isOwner
     ? bringOnline(context, group.id)
     : startPlannedGroupMove(context, group, node);
   if (refusal) world.properties = properties;
-  else if (!isOwner) requestAllOnline(groupContext, state.movingTo.since);
+  else if (!isOwner) requestAllOnline(groupContext, state.movingTo.cause);
   return refusal;
 }
 
 /** Returns why a forced failover is not allowed (no quorum, or a primary exists), or null. */
 export function forcedFailoverRefusal(replica: Replica<ReadContext>): Refusal | null {
   const { context, sql, node } = replica;
-  const { id, system, service, agreement, leaving, paused } = node;
+  const { id, system, service, membershipStage, leaving, paused } = node;
   if (system.value !== 'up') return refuseOperatingSystemNotRunning(id, system.value);
   if (service.value !== 'running')
     return refuseWithCommand(
@@ -298,10 +298,10 @@ export function forcedFailoverRefusal(replica: Replica<ReadContext>): Refusal | 
   const { group, state, partitionState, owner } = availabilityGroupInReplicaPartition(replica);
   const resources = group.resources.map((resource) => getResourceState(partitionState, resource));
   const isLeftOffline =
-    state.awaitsForce ||
+    state.needsForcedFailover ||
     state.desiredState.value === 'failed' ||
     peerStateOf(node, owner).value === 'down';
-  const isSettled = agreement.value === 'settled' && leaving.value === 'no';
+  const isSettled = membershipStage.value === 'settled' && leaving.value === 'no';
   return isLeftOffline &&
     isSettled &&
     state.movingTo.value === null &&
@@ -314,17 +314,17 @@ export function forcedFailoverRefusal(replica: Replica<ReadContext>): Refusal | 
 }
 
 /** Suspends data movement to all other replicas, which keep their data. */
-function suspendOthers({ context, sql }: Replica, sharedCommits: number, since: EventId): void {
+function suspendOthers({ context, sql }: Replica, sharedCommits: number, cause: EventId): void {
   const confirmed = confirmedCommitCount(context);
   for (const other of context.world.sqlServers) {
     if (other === sql) continue;
-    const receivedCommits = other.has ?? confirmed;
+    const receivedCommits = other.receivedCommits ?? confirmed;
     updateState(other, {
-      has: Math.min(receivedCommits, sharedCommits),
-      own: other.own + Math.max(0, receivedCommits - sharedCommits),
-      movement: { value: 'suspended', since },
-      session: { value: 'lost', since },
-      isSynchronized: { value: false, since },
+      receivedCommits: Math.min(receivedCommits, sharedCommits),
+      divergedCommits: other.divergedCommits + Math.max(0, receivedCommits - sharedCommits),
+      movement: { value: 'suspended', cause },
+      session: { value: 'lost', cause },
+      isSynchronized: { value: false, cause },
     });
   }
 }
@@ -341,38 +341,38 @@ export function performForcedFailover(replica: Replica): Refusal | null {
   const { world } = context;
   if (
     !groupContextForAdminRequest(context, availabilityGroupResourceOf(context.plan).group).state
-      .awaitsForce &&
+      .needsForcedFailover &&
     isSynchronizedReplica(sql)
   )
     return performManualFailover(replica);
   const resourceContext = availabilityGroupInReplicaPartition(replica);
   const { group, state, partitionState } = resourceContext;
-  const reason = eventReasonForUserAction(node.service, node.agreement, state.desiredState);
-  const values = { node: node.id, gone: missingCommitsOf(replica), regained: sql.own };
-  const since = context.record('failover-forced', sql.id, values, reason);
+  const reason = eventReasonForUserAction(node.service, node.membershipStage, state.desiredState);
+  const values = { node: node.id, gone: missingCommitsOf(replica), regained: sql.divergedCommits };
+  const cause = context.record('failover-forced', sql.id, values, reason);
   for (const other of getSecondaryReplicas(context))
     if (other.sql.catchUpSince !== null) stopReceivingCommits(other);
-  const sharedCommits = sql.has ?? confirmedCommitCount(context);
-  suspendOthers(replica, sharedCommits, since);
-  world.commits = { count: sharedCommits + sql.own, since: null };
-  world.primary = { value: sql.id, since };
+  const sharedCommits = sql.receivedCommits ?? confirmedCommitCount(context);
+  suspendOthers(replica, sharedCommits, cause);
+  world.commits = { count: sharedCommits + sql.divergedCommits, since: null };
+  world.primary = { value: sql.id, cause };
   updateState(sql, {
-    has: null,
-    own: 0,
-    movement: { value: 'on', since },
-    isSynchronized: { value: true, since },
+    receivedCommits: null,
+    divergedCommits: 0,
+    movement: { value: 'on', cause },
+    isSynchronized: { value: true, cause },
   });
-  updatePossibleOwners(context, since);
-  setGroupOwner(state, node.id, since);
+  updatePossibleOwners(context, cause);
+  setGroupOwner(state, node.id, cause);
   updateState(state, {
-    desiredState: { value: 'online', since },
-    awaitsForce: false,
+    desiredState: { value: 'online', cause },
+    needsForcedFailover: false,
     failovers: [],
   });
   for (const resource of group.resources)
     updateState(getResourceState(partitionState, resource), {
-      state: { value: 'offline', since },
-      desiredState: { value: 'online', since },
+      state: { value: 'offline', cause },
+      desiredState: { value: 'online', cause },
       failures: [],
     });
   scheduleGroupReconcile(resourceContext);

@@ -22,16 +22,16 @@ export function relinquishPrimaryRole(
   replica: Replica,
   detectedBy: FailureDetection,
   why: string,
-  since: EventId,
+  cause: EventId,
 ): void {
   const { sql, node } = replica;
   const resourceContext = availabilityGroupInReplicaPartition(replica);
   const { group, state, resourceState } = resourceContext;
-  sql.isPrimary = { value: false, since };
+  sql.isPrimary = { value: false, cause };
   const resourceIds = group.resources.map(({ id }) => id);
-  node.claims = node.claims.filter((claim) => !resourceIds.includes(claim));
+  node.staleResources = node.staleResources.filter((claim) => !resourceIds.includes(claim));
   if (state.owner.value === node.id && resourceState.state.value === 'online')
-    failResource(resourceContext, { detectedBy, why, because: [since] });
+    failResource(resourceContext, { detectedBy, why, because: [cause] });
 }
 
 function monitorEventValues({ context, node }: Replica): {
@@ -72,12 +72,12 @@ export function expireLease(replica: Replica): void {
   const isNodeResponsive = node.system.value !== 'hung';
   if (leaseEndsAt < context.at) {
     const values = { ...monitorEventValues(replica), lateMs: context.at - leaseEndsAt };
-    const since = context.record('lease-found-expired', sql.id, values, reason);
+    const cause = context.record('lease-found-expired', sql.id, values, reason);
     return relinquishPrimaryRole(
       replica,
       'lease',
       'The lease expired while the server was frozen.',
-      since,
+      cause,
     );
   }
   const values = {
@@ -85,13 +85,13 @@ export function expireLease(replica: Replica): void {
     isHeard: isNodeResponsive,
     isWritten: isNodeResponsive && process.value === 'runs',
   };
-  const since = context.record('lease-expired', sql.id, values, reason);
+  const cause = context.record('lease-expired', sql.id, values, reason);
   if (isNodeResponsive)
     relinquishPrimaryRole(
       replica,
       'lease',
       'The lease between SQL Server and the cluster service expired.',
-      since,
+      cause,
     );
 }
 
@@ -104,7 +104,7 @@ export function recheckHealthTimeout({ context, sql, node }: Replica): void {
   const { process, isPrimary } = sql;
   if (isPrimary.value && process.value === 'stopped') {
     const polls = { base: sql.healthSince, period: sameSubnetDelay(context).value };
-    context.schedule(firstTickAtOrAfter(polls, context.at), 'sql-server-asked', sql);
+    context.schedule(firstTickAtOrAfter(polls, context.at), 'sql-server-process-check', sql);
   }
   if (!isPrimary.value || (isSqlServerHealthy(sql) && isServiceResponsive(node))) {
     if (sql.healthEndsAt !== null && sql.healthEndsAt > context.at) {
@@ -124,8 +124,8 @@ export function timeOutHealthCheck(replica: Replica): void {
   const { healthEndsAt, queries, process, isPrimary } = sql;
   if (!isPrimary.value || healthEndsAt !== context.at || !isServiceResponsive(node)) return;
   const reason = { because: causeIdsOf(queries, process, isPrimary), rule: 'check-health' };
-  const since = context.record('health-silent', sql.id, monitorEventValues(replica), reason);
-  relinquishPrimaryRole(replica, 'health', 'The SQL Server health check timed out.', since);
+  const cause = context.record('health-silent', sql.id, monitorEventValues(replica), reason);
+  relinquishPrimaryRole(replica, 'health', 'The SQL Server health check timed out.', cause);
 }
 
 /** Handles a poll that finds the SQL Server process stopped. */
@@ -133,6 +133,6 @@ export function detectStoppedProcess(replica: Replica): void {
   const { context, sql, node } = replica;
   if (!sql.isPrimary.value || sql.process.value !== 'stopped' || !isServiceResponsive(node)) return;
   const reason = { because: causeIdsOf(sql.process, sql.isPrimary), rule: 'check-health' };
-  const since = context.record('sql-server-missed', sql.id, monitorEventValues(replica), reason);
-  relinquishPrimaryRole(replica, 'poll', 'SQL Server is not running.', since);
+  const cause = context.record('sql-server-missed', sql.id, monitorEventValues(replica), reason);
+  relinquishPrimaryRole(replica, 'poll', 'SQL Server is not running.', cause);
 }

@@ -19,7 +19,7 @@ export interface SqlServer extends ScheduledTaskTarget, Omit<ReplicaDefinition, 
   /** `stuck` blocks reads, writes and health reports (sp_server_diagnostics). */
   queries: ValueWithCause<'answered' | 'stuck'>;
   /** The time at which the process or its queries stopped responding. */
-  stillSince: Instant;
+  unresponsiveSince: Instant;
   /** True if this instance believes that it is the primary. */
   isPrimary: ValueWithCause<boolean>;
   /** The start times of the lease renewal and health report schedules. */
@@ -39,11 +39,11 @@ export interface SqlServer extends ScheduledTaskTarget, Omit<ReplicaDefinition, 
   /** True if the cluster records this replica as having every confirmed commit. */
   isSynchronized: ValueWithCause<boolean>;
   /** The number of commits that the replica has received, or null if it is up to date. */
-  has: number | null;
-  /** The start of the current catch-up, whose progress is not yet in `has`. Otherwise null. */
+  receivedCommits: number | null;
+  /** The start of the current catch-up, which `receivedCommits` does not yet include, or null. */
   catchUpSince: Instant | null;
   /** The number of commits that this replica has but the primary lacks. Undone on reconnection. */
-  own: number;
+  divergedCommits: number;
 }
 
 export interface SqlServerSubsystemState {

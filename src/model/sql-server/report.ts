@@ -98,12 +98,12 @@ function heartbeatTimeoutOf(
     .filter(({ sender }) => sender === node)
     .toSorted((a, b) => lengthOf(a) - lengthOf(b));
   const silentLink = links.find(
-    ({ receiver, number }) =>
+    ({ receiver, index }) =>
       isServiceResponsive(world.nodes[receiver] as World['nodes'][number]) &&
-      world.heartbeatLinks[number]?.flowing.value === false,
+      world.heartbeatLinks[index]?.flowing.value === false,
   );
   const length = lengthOf(silentLink ?? links[0] ?? { acrossSubnets: false });
-  const lastHeard = (silentLink && world.heartbeatLinks[silentLink.number]?.lastHeard) ?? null;
+  const lastHeard = (silentLink && world.heartbeatLinks[silentLink.index]?.lastHeard) ?? null;
   return { length, endsAt: lastHeard === null ? null : lastHeard + length };
 }
 

@@ -31,13 +31,13 @@ function stepTimesOf(
   { narratedRun, episode, seenUntil }: SimulationView,
   reducedMotion: boolean,
 ): readonly Instant[] {
-  const { moments } = narratedRun.timeline;
+  const { captions } = narratedRun.timeline;
   const until = episode?.until ?? narratedRun.end;
   const end = Math.max(episode?.end ?? until, seenUntil);
   const isSkipped = repeatedRetriesOf(narratedRun);
   const endOf = (at: Instant, index: number): Instant =>
-    Math.min(moments[index + 1]?.at ?? end, at < until ? until : end) - 1;
-  const stops = moments.flatMap(({ at }, index) =>
+    Math.min(captions[index + 1]?.at ?? end, at < until ? until : end) - 1;
+  const stops = captions.flatMap(({ at }, index) =>
     isSkipped[index] || at >= end ? [] : reducedMotion ? endOf(at, index) : at,
   );
   return [...stops, until, end].toSorted((a, b) => a - b);

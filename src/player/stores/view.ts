@@ -66,7 +66,7 @@ function captionOf(
   const moment = narration !== 'steps' && episode?.moments.findLast(({ at }) => at <= frame.at);
   if (moment && narration === 'summary') {
     const { id, at, eventAt, headline, partNames } = moment;
-    return { id, at, happened: eventAt, text: headline, why: '', names: partNames };
+    return { id, at, eventAt, text: headline, why: '', names: partNames };
   }
   const caption = moment ? explainKeyMoment(narratedRun, moment) : frame.narratedEvent;
   return caption && currentBranch(history).isLoadedByArticle

@@ -55,7 +55,7 @@ export function failureModesOf(
   plan: Plan,
   { crashesAYear, comesAfterMs }: CrashRateAndRepairTime,
 ): readonly FailureMode[] {
-  const { scenario, subject } = plan;
+  const { scenario, mainGroup } = plan;
   const crashes = scenario.nodes.map(({ id }) => ({
     kind: 'server' as const,
     part: id,
@@ -86,7 +86,7 @@ export function failureModesOf(
       ];
     },
   );
-  const storeCrashes = subject.resources
+  const storeCrashes = mainGroup.resources
     .filter(({ type }) => type === 'information-store')
     .map(({ id }) => ({
       kind: 'mail-store' as const,

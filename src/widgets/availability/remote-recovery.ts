@@ -4,13 +4,13 @@ import type { SteadyState } from './steady-state.ts';
 
 /** Lists the recovery actions that an administrator can take remotely, in order of preference. */
 export function remoteRecoveryActionsOf(plan: Plan): readonly LabelledAction[] {
-  const { subject, databases, storageGroups } = plan;
+  const { mainGroup, databases, storageGroups } = plan;
   return [
-    labelledActionOf('bring-online', subject.id),
+    labelledActionOf('bring-online', mainGroup.id),
     ...storageGroups.map(({ id }) => labelledActionOf('activate-copy', id)),
     ...databases.map(({ id }) => labelledActionOf('restore-backup', id)),
     // Moving the group helps if two mailbox servers have ended up on the same node.
-    labelledActionOf('move', subject.id),
+    labelledActionOf('move', mainGroup.id),
   ];
 }
 

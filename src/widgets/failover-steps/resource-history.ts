@@ -44,7 +44,7 @@ export function resourceHistoriesAt(
   const timeOf = (event: SimulationEvent): string =>
     describeDuration(event.at - (firstActionAt ?? since));
   return new Map(
-    plan.subject.resources.map((resource) => {
+    plan.mainGroup.resources.map((resource) => {
       const events = past.filter((event) => event.at >= since && event.subject === resource.id);
       const online = events.findLast(({ kind }) => kind === 'resource-online');
       const onlineAt = online && timeOf(online);

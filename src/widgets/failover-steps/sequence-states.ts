@@ -44,13 +44,14 @@ const ACTIVITY_LABELS: Readonly<Partial<Record<NodeActivity, SequenceLabel>>> = 
 
 function arbitrationStateOf(
   { execution }: NarratedRun,
-  { id, leader, agreement }: World['nodes'][number],
+  { id, leader, membershipStage }: World['nodes'][number],
 ): SequenceLabel {
   // One node arbitrates for its whole partition.
   if (leader !== id) return label('pending', `Waits for ${leader}`, 'Waits');
-  if (agreement.value === 'defending') return label('online', 'Defends its ownership', 'Defends');
-  if (agreement.value === 'reserved') return label('online', 'Wins the lock', 'Wins');
-  const cause = execution.occurrences[agreement.since];
+  if (membershipStage.value === 'defending')
+    return label('online', 'Defends its ownership', 'Defends');
+  if (membershipStage.value === 'reserved') return label('online', 'Wins the lock', 'Wins');
+  const cause = execution.occurrences[membershipStage.cause];
   return cause?.kind === 'quorum-challenged'
     ? label('pending', `Waits ${describeDuration(cause.values.waitMs)}`, 'Waits')
     : label('pending', 'Waits');

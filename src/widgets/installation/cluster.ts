@@ -4,7 +4,7 @@ import type {
   NetworkDefinition,
   ResourceDefinition,
   Scenario,
-  Try,
+  ScriptedRun,
 } from '#model';
 import type { InstallConfiguration } from './configuration.ts';
 import { TAKEN_IP_ADDRESSES } from './validation.ts';
@@ -79,7 +79,7 @@ function resourceFor(
   }
 }
 
-const worksWithOneNetwork = ({ do: actions }: Try): boolean =>
+const worksWithOneNetwork = ({ do: actions }: ScriptedRun): boolean =>
   actions.every((action) => !action.includes('private'));
 
 /**

@@ -40,7 +40,7 @@ export function freezeAndResumeActions(
 ): readonly TimedAction[] {
   const { verb, targetIdOn } = FREEZE_TARGET_DEFINITIONS[target];
   const at = plan.scenario.start + 1;
-  const primary = targetIdOn(plan.subject.owner);
+  const primary = targetIdOn(plan.mainGroup.owner);
   return [
     { at, action: parseAction(plan, `${verb} ${primary}`) },
     { at: at + Math.round(seconds * 1_000), action: parseAction(plan, `wake ${primary}`) },

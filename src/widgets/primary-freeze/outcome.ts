@@ -51,7 +51,7 @@ function explainOutcome(
   const { text: event, why } = eventMessageWithoutEventIds(plan, timeoutEvent);
   // The diagram shows the end of the run, which is later than this event.
   const text = `At ${describeDuration(timeoutEvent.at - (firstActionAt ?? 0))}: ${event}`;
-  const { name, owner } = plan.subject;
+  const { name, owner } = plan.mainGroup;
   if (decidingTimeout.id === 'heartbeat') {
     const hasLeaseExpired = execution.occurrences.some(
       ({ kind, at }) => kind === 'lease-expired' && at < decidingTimeout.at,
@@ -72,7 +72,7 @@ export function freezeOutcomeOf(run: NarratedRun): FreezeOutcome {
     timeoutsExpiredInLatestOutage(execution.occurrences, timeline, finishedAt)?.decidingExpiry ??
     null;
   return withServerNames(plan, {
-    kind: primary !== plan.subject.owner ? 'failover' : decidingTimeout ? 'restart' : 'pause',
+    kind: primary !== plan.mainGroup.owner ? 'failover' : decidingTimeout ? 'restart' : 'pause',
     primary: nameOf(plan, primary),
     finishedAt,
     outage: downtimeUntil(run, finishedAt),
@@ -82,7 +82,7 @@ export function freezeOutcomeOf(run: NarratedRun): FreezeOutcome {
       : 'No restart or failover occurs',
     why: decidingTimeout
       ? explainOutcome(run, decidingTimeout, primary)
-      : `${plan.subject.owner} starts responding again in time, so the availability group stays online.`,
+      : `${plan.mainGroup.owner} starts responding again in time, so the availability group stays online.`,
   });
 }
 

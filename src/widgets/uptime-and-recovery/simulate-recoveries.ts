@@ -1,8 +1,20 @@
-import { HOUR, logCloseTime, planOf, runTry, worldAt, type Scenario, type Try } from '#model';
+import {
+  HOUR,
+  logCloseTime,
+  planOf,
+  runTry,
+  worldAt,
+  type Scenario,
+  type ScriptedRun,
+} from '#model';
 import { memoise, outcomeOf } from '#presentation';
 import { BACKUP_AGES, type RecoveryResult, type RecoveryResults } from './recovery.ts';
 
-function simulateRecovery(scenario: Scenario, script: Try, backupAge: number): RecoveryResult {
+function simulateRecovery(
+  scenario: Scenario,
+  script: ScriptedRun,
+  backupAge: number,
+): RecoveryResult {
   const { start, parameters } = scenario;
   const execution = runTry(
     planOf({ ...scenario, parameters: { ...parameters, backupAge } }),

@@ -21,8 +21,8 @@ test('With reduced motion the player shows all key moments and the ending at onc
   await expect(player.moments).toContainText(expected.keyMoments.map(({ headline }) => headline));
   expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
 
-  const { moments } = expected.narratedRun.timeline;
-  for (const [index, { text }] of moments.entries()) {
+  const { captions } = expected.narratedRun.timeline;
+  for (const [index, { text }] of captions.entries()) {
     await player.button(index === 0 ? 'Replay' : 'Next step').press('Enter');
     await expect(player.sentence).toHaveText(text);
     await player.expectState({ playing: false });

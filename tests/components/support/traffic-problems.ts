@@ -17,9 +17,9 @@ const ANSWERED = '.requests:not([data-failing])';
 
 const isRunning = ({ system }: Server): boolean => ['up', 'shutting-down'].includes(system.value);
 
-function hasActiveData(plan: Plan, world: World, frame: Frame, { id, number }: Server): boolean {
+function hasActiveData(plan: Plan, world: World, frame: Frame, { id, index }: Server): boolean {
   if (frame.databases)
-    return world.databaseCopies.some((copy) => isMounted(copy) && copy.node === number);
+    return world.databaseCopies.some((copy) => isMounted(copy) && copy.node === index);
   if (plan.databases.length === 0) return frame.owner === id;
   return plan.databases.some((database) => databaseFilesOf(world, database).mountedBy === id);
 }

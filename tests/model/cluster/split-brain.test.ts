@@ -45,8 +45,8 @@ test('during a split-brain, each side lists the resources in the same order, eve
   forEachStateChange(execution, (_, world) => {
     maxSides = Math.max(maxSides, 1 + world.partitions.length);
     for (const { resources } of [world, ...world.partitions])
-      for (const { id, number } of Object.values(execution.run.plan.resources))
-        expect(resources[number]).toBe(getById(resources, id));
+      for (const { id, index } of Object.values(execution.run.plan.resources))
+        expect(resources[index]).toBe(getById(resources, id));
   });
   expect(maxSides).toBeGreaterThan(1);
 });

@@ -57,7 +57,7 @@ test('countMail detects lost and duplicated batches of messages by comparing the
   });
   const withDuplicates = { ...world, mail: [...world.mail, ...world.mail] };
   expect(countMail(run.plan, withDuplicates, at)).toMatchObject({ lost: 0, duplicated: 33 });
-  expect(world.mail.map(({ fate }) => fate)).toEqual(['prompt', 'waiting']);
+  expect(world.mail.map(({ deliveryStatus }) => deliveryStatus)).toEqual(['on-time', 'waiting']);
 });
 
 test('PendingTimeout does not limit log replay, but does limit the mount that follows (TechNet bb124063)', () => {

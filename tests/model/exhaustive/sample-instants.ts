@@ -41,9 +41,9 @@ function processesOf({ scenario }: Plan, world: World): PeriodicProcess[] {
     bases.map((base) => ({ base, period }));
   const pollBases = world.resources.map(({ pollBase }) => pollBase);
   return [
-    ...world.nodes.flatMap(({ heartbeatBases, acrossBases }) => [
+    ...world.nodes.flatMap(({ heartbeatBases, crossSubnetHeartbeatBases }) => [
       ...withPeriod(heartbeatBases, heartbeatPeriod),
-      ...withPeriod(acrossBases, heartbeatPeriod),
+      ...withPeriod(crossSubnetHeartbeatBases, heartbeatPeriod),
     ]),
     ...withPeriod(
       world.disks.map(({ renewalBase }) => renewalBase),

@@ -176,7 +176,7 @@ export function isCausedBy(effect: EventPattern, cause: EventPattern): Check {
 export function initialOutcome(expected: string): Check {
   return (run) => {
     const world = worldAt(run.execution, START - 1);
-    const got = `${world.service.value} on ${getById(world.groups, run.plan.subject.id).owner.value}`;
+    const got = `${world.service.value} on ${getById(world.groups, run.plan.mainGroup.id).owner.value}`;
     ensure(got === expected, `${expected} before`, got);
   };
 }
@@ -185,7 +185,7 @@ export function initialOutcome(expected: string): Check {
 export function outcome(expected: string, when?: TimeText): Check {
   return (run) => {
     const world = run.world(when);
-    const got = `${world.service.value} on ${getById(world.groups, run.plan.subject.id).owner.value}`;
+    const got = `${world.service.value} on ${getById(world.groups, run.plan.mainGroup.id).owner.value}`;
     ensure(got === expected, `${expected} at ${when ?? 'the end'}`, got);
   };
 }

@@ -54,7 +54,7 @@ describe('invariants catch each deliberate bug in a reproducible run', () => {
 
   test('a challenger that ignores a refused reservation (Microsoft KB 309186)', () => {
     const { conditions } = reserveQuorumDiskRule;
-    const conditionName = 'nobody has renewed';
+    const conditionName = 'no other node has renewed the reservation';
     const originalCondition = conditions[conditionName];
     Reflect.deleteProperty(conditions, conditionName);
     cleanups.push(() => void Object.assign(conditions, { [conditionName]: originalCondition }));

@@ -159,7 +159,9 @@ test('no mail is still queued at the end of a run that settles with the service 
       const { mail, service } = worldAt(execution, execution.steadyAt);
       expect(mail.filter(({ to }) => to === null)).toHaveLength(1);
       const mayWait = service.value !== 'online' || execution.unfinished;
-      expect(mayWait || mail.every(({ fate }) => fate !== 'waiting')).toBe(true);
+      expect(mayWait || mail.every(({ deliveryStatus }) => deliveryStatus !== 'waiting')).toBe(
+        true,
+      );
     }),
   );
 });

@@ -35,9 +35,9 @@ function periodicTasksIn({ plan }: RunProgress, world: World): PeriodicTask[] {
   const { looksAlivePollPeriod: pollPeriod, isAlivePollPeriod, nodeMessageDelay } = parameters;
   const witnessHolder = nodes.find(({ id }) => id === world.witnessHolder.value);
   return [
-    ...disks.map(({ number, renewalBase }): PeriodicTask => ({
+    ...disks.map(({ index, renewalBase }): PeriodicTask => ({
       task: 'renewal-due',
-      subject: number,
+      subject: index,
       base: renewalBase,
       period: parameters.reservationRenewalPeriod,
     })),
@@ -50,17 +50,17 @@ function periodicTasksIn({ plan }: RunProgress, world: World): PeriodicTask[] {
       })),
     ),
     // A standalone server has no cluster service.
-    ...(plan.quorum ? nodes : []).map(({ number, restartBase }): PeriodicTask => ({
+    ...(plan.quorum ? nodes : []).map(({ index, restartBase }): PeriodicTask => ({
       task: 'service-start-due',
-      subject: number,
+      subject: index,
       base: restartBase,
       period: parameters.clusterServiceRestartDelay,
     })),
-    ...plan.heartbeatLinks.flatMap(({ number, sender, networkNumber }) => {
-      const base = (nodes[sender]?.heartbeatBases[networkNumber] ?? 0) + nodeMessageDelay;
+    ...plan.heartbeatLinks.flatMap(({ index, sender, networkIndex }) => {
+      const base = (nodes[sender]?.heartbeatBases[networkIndex] ?? 0) + nodeMessageDelay;
       const heartbeatFields = {
         subject: sender,
-        index: number,
+        index,
         period: parameters.heartbeatPeriod,
       };
       return [
@@ -68,7 +68,7 @@ function periodicTasksIn({ plan }: RunProgress, world: World): PeriodicTask[] {
         {
           ...heartbeatFields,
           task: 'heartbeats-missing' as const,
-          base: heartbeatLinks[number]?.lastHeard ?? 0,
+          base: heartbeatLinks[index]?.lastHeard ?? 0,
         },
       ];
     }),
@@ -76,26 +76,26 @@ function periodicTasksIn({ plan }: RunProgress, world: World): PeriodicTask[] {
       ? [
           {
             task: 'share-check-due' as const,
-            subject: witnessHolder.number,
+            subject: witnessHolder.index,
             base: plan.witnessOffsets[witness.id] ?? 0,
             period: pollPeriod,
           },
         ]
       : []),
-    ...nodes.map(({ number }) => ({
+    ...nodes.map(({ index }) => ({
       ...ARBITRARY_SCHEDULE,
-      task: 'node-decides' as const,
-      subject: number,
+      task: 'peer-failure-check' as const,
+      subject: index,
     })),
     ...groups.map((_, subject) => ({
       ...ARBITRARY_SCHEDULE,
-      task: 'group-decides' as const,
+      task: 'group-reconcile' as const,
       subject,
     })),
-    { ...ARBITRARY_SCHEDULE, task: 'clients-look', subject: plan.subject.number },
+    { ...ARBITRARY_SCHEDULE, task: 'client-availability-check', subject: plan.mainGroup.index },
     {
       task: 'queue-retries',
-      subject: plan.subject.number,
+      subject: plan.mainGroup.index,
       base: plan.queueOffset,
       period: parameters.queueRetryPeriod,
     },

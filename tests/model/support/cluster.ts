@@ -102,7 +102,7 @@ export class TestRun {
   /** Returns the service state and owner of the scenario's main group, such as `online on NODE2`. */
   outcome(when?: TimeText): string {
     const world = this.world(when);
-    return `${world.service.value} on ${getById(world.groups, this.plan.subject.id).owner.value}`;
+    return `${world.service.value} on ${getById(world.groups, this.plan.mainGroup.id).owner.value}`;
   }
 
   /** Returns the mail counts at a time, by default 90 s after the run has settled. */

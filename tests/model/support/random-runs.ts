@@ -19,7 +19,7 @@ import { plainVerbs } from './action-verbs.ts';
 
 /** Returns a representative sample of `set` actions. */
 function sampleSetActions(plan: Plan): readonly Action[] {
-  const group = plan.subject.id;
+  const group = plan.mainGroup.id;
   const [resource = ''] = Object.keys(plan.resources);
   const [first = '', second] = plan.nodes;
   const heartbeatSettings: Action[] = [

@@ -23,9 +23,9 @@ type Node = World['nodes'][number];
 /** Describes any pending or invalid state of a node's cluster service. */
 function serviceProblemsOf(context: RunContext, node: Node): string[] {
   const { plan, world } = context;
-  const { agreement, service, system, leaving, startsItself, claims } = node;
+  const { membershipStage, service, system, leaving, autoRestart, staleResources } = node;
   const isAwaitingAutoStart =
-    system.value === 'up' && service.value === 'stopped' && startsItself.value;
+    system.value === 'up' && service.value === 'stopped' && autoRestart.value;
   const mayStart = [joinClusterRule, getQuorumStrategy(context).formRule].some(
     (rule) => evaluateRule(rule, { context, node }).holds,
   );
@@ -36,16 +36,16 @@ function serviceProblemsOf(context: RunContext, node: Node): string[] {
   const isConsideredDown = (other: Node): boolean =>
     other.partition === node.partition && peerStateOf(node, other).value === 'down';
   const lacksQuorum =
-    agreement.value === 'settled' &&
+    membershipStage.value === 'settled' &&
     plan.quorum?.model !== 'disk' &&
     !hasQuorumVotes(context, membershipViewOfNode(context, node));
   return [
-    ...(isServiceResponsive(node) && agreement.value !== 'settled'
-      ? [`is ${agreement.value}`]
+    ...(isServiceResponsive(node) && membershipStage.value !== 'settled'
+      ? [`is ${membershipStage.value}`]
       : []),
     ...(isServiceResponsive(node) && leaving.value !== 'no' ? ['is about to leave'] : []),
-    ...(isServiceResponsive(node) && claims.length > 0
-      ? [`still claims to host ${claims.join(', ')}`]
+    ...(isServiceResponsive(node) && staleResources.length > 0
+      ? [`still claims to host ${staleResources.join(', ')}`]
       : []),
     ...(isServiceResponsive(node) && lacksQuorum ? ['is running without quorum'] : []),
     ...(isServiceResponsive(node)

@@ -6,7 +6,7 @@ import { narrateRun } from '#presentation';
 function explanationsOf(scenario: string, ...actions: string[]): readonly string[] {
   const plan = planOf(loadScenario(scenario));
   const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, { do: actions }) });
-  return run.timeline.moments.map(({ why }) => why);
+  return run.timeline.captions.map(({ why }) => why);
 }
 
 test.each([

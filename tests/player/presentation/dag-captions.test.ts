@@ -6,7 +6,7 @@ import { narrateRun } from '#presentation';
 function captionsOf(scenario: string): readonly string[] {
   const plan = planOf(loadScenario(scenario));
   const actions = actionsOfScriptedRun(plan, { do: plan.scenario.tries[0]?.do ?? [] });
-  return narrateRun({ plan, actions }).timeline.moments.map(({ text, why }) => `${text}. ${why}`);
+  return narrateRun({ plan, actions }).timeline.captions.map(({ text, why }) => `${text}. ${why}`);
 }
 
 test.each(['dag-two-sites', 'dag-dac'])('%s has no caption about the IP address', (scenario) => {

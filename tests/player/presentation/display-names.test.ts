@@ -47,5 +47,5 @@ test.each([
 ])('in %s, the failure of %s is narrated as “%s”', (scenario, array, text) => {
   const plan = planOf(loadScenario(scenario));
   const actions = actionsOfScriptedRun(plan, { do: [`0s fail ${array}`] });
-  expect(narrateRun({ plan, actions }).timeline.moments[0]?.text).toBe(text);
+  expect(narrateRun({ plan, actions }).timeline.captions[0]?.text).toBe(text);
 });

@@ -19,7 +19,7 @@ function expectWithinLimits(run: NarratedRun): void {
     expect(moment.at).toBeLessThanOrEqual(run.end);
     expect(explainKeyMoment(run, moment)).toMatchObject({
       id: moment.id,
-      happened: moment.eventAt,
+      eventAt: moment.eventAt,
     });
   });
   for (const { eventAt } of moments.filter(

@@ -4,7 +4,7 @@ import { act, playFrom, startOf } from './support/playthrough.ts';
 
 test.each(CORE_SCENARIOS)('in %s, the main button repairs the loss of the active server', (id) => {
   const rest = startOf(id);
-  expectWayBackToHealth(act(rest, `power-off ${rest.run.plan.subject.owner}`));
+  expectWayBackToHealth(act(rest, `power-off ${rest.run.plan.mainGroup.owner}`));
 });
 
 test.each([

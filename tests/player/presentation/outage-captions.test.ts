@@ -65,7 +65,7 @@ test('after all four LCR disks fail, the captions admit that data is lost', () =
     '5m restore-backup mailbox-database',
   );
   expect(frameAt(execution, '2m').copy?.dataLoss?.caption).toMatch(/^No copy is available/);
-  expect(narrateRun(execution.run).timeline.moments.map(({ why }) => why)).toContainEqual(
+  expect(narrateRun(execution.run).timeline.captions.map(({ why }) => why)).toContainEqual(
     expect.stringContaining(
       'The restore could not replay the most recent logs, so any mail in them is lost.',
     ),
@@ -78,13 +78,13 @@ test('after all four LCR disks fail, the captions admit that data is lost', () =
 
 test('a resource that is about to fail is not said to be brought online', () => {
   const execution = run('scc-two-nodes', '0s fail E', '1m power-off NODE1');
-  const texts = narrateRun(execution.run).timeline.moments.map(({ text }) => text);
+  const texts = narrateRun(execution.run).timeline.captions.map(({ text }) => text);
   expect(texts).toContainEqual(expect.stringMatching(/^NODE2 tries to bring .*disk E/));
 });
 
 test('a shutdown that causes quorum loss at the same instant gets a caption about that loss', () => {
   const execution = run('share-back-unnoticed', '0s fail share', '15m shut-down NODE2');
-  expect(narrateRun(execution.run).timeline.moments.map(({ text }) => text)).toContain(
+  expect(narrateRun(execution.run).timeline.captions.map(({ text }) => text)).toContain(
     'The cluster service stops on NODE1',
   );
 });

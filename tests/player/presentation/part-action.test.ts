@@ -12,7 +12,7 @@ test.each(['one-server', 'lcr', 'scc-two-nodes', 'two-of-each', 'ccr', 'dag', 'a
     const { plan, execution, end } = runOf(scenario);
     // A DAG's diagram draws the copies of a database, not the database itself.
     const parts = Object.keys(plan.parts).filter(
-      (id) => !plan.movingDatabases.some((database) => database.id === id),
+      (id) => !plan.dagDatabases.some((database) => database.id === id),
     );
     expect(parts.filter((id) => !mainActionOf(execution, end, id)?.causesFault)).toEqual([]);
   },

@@ -10,8 +10,8 @@ const runWith = (...timedActions: readonly string[]): NarratedRun =>
 
 test('a paused node is shown as paused and named as the reason for no failover', () => {
   const run = runWith('0s pause-node SQL2', '1m power-off SQL1');
-  const { moments } = run.timeline;
-  expect(moments.at(-1)?.why).toMatch(/^SQL2 is paused\./);
+  const { captions } = run.timeline;
+  expect(captions.at(-1)?.why).toMatch(/^SQL2 is paused\./);
   const statuses = run.frameAt(run.end).replicas?.replicas.map(({ statusText }) => statusText);
   expect(statuses).toEqual(['not running', 'paused', 'RESOLVING']);
   const states = run.frameAt(run.end).replicas?.replicas.map(({ state }) => state);

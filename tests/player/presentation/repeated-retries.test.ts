@@ -10,7 +10,10 @@ test('repeated retries are recognised however their captions are worded', () => 
   expect(repeats).toContain(true);
   // The last retry and the caption after it are always shown.
   expect(repeats.slice(-2)).toEqual([false, false]);
-  const moments = run.timeline.moments.map((moment, index) => ({ ...moment, text: `${index}` }));
-  const reworded = { execution: run.execution, timeline: { ...run.timeline, moments } };
+  const captions = run.timeline.captions.map((caption, index) => ({
+    ...caption,
+    text: `${index}`,
+  }));
+  const reworded = { execution: run.execution, timeline: { ...run.timeline, captions } };
   expect(repeatedRetriesOf(reworded)).toEqual(repeats);
 });

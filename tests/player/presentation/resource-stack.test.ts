@@ -22,10 +22,10 @@ test('in the diagram, each resource is drawn directly above the resources that i
   const stackedPairs = boxes.flatMap((box) =>
     boxes.filter((other) => restsOn(box, other)).map((other) => `${box.id} ${other.id}`),
   );
-  const dependencyPairs = plan.subject.resources.flatMap(({ id, dependsOn }) =>
+  const dependencyPairs = plan.mainGroup.resources.flatMap(({ id, dependsOn }) =>
     dependsOn.map((provider) => `${id} ${provider}`),
   );
-  expect(boxes).toHaveLength(plan.subject.resources.length);
+  expect(boxes).toHaveLength(plan.mainGroup.resources.length);
   expect(stackedPairs.toSorted()).toEqual(dependencyPairs.toSorted());
   for (const [index, box] of boxes.entries())
     expect(boxes.slice(index + 1).filter((other) => overlap(box, other))).toEqual([]);

@@ -74,9 +74,9 @@ const FORCED_FAILOVER = [
 test('the ending and the caption state the commits lost in a forced failover', () => {
   expect(endingOf(runOf('ag-silent-secondary', ...FORCED_FAILOVER)).detail).toContain('50 commits');
   const longerRun = runOf('ag-silent-secondary', ...FORCED_FAILOVER, '15m power-on SQL1');
-  expect(longerRun.timeline.moments.find(({ text }) => text.endsWith('writes again'))?.why).toMatch(
-    /^The new primary replica is missing 50 committed transactions\. Writes were/,
-  );
+  expect(
+    longerRun.timeline.captions.find(({ text }) => text.endsWith('writes again'))?.why,
+  ).toMatch(/^The new primary replica is missing 50 committed transactions\. Writes were/);
 });
 
 test('commits that a forced failover to the old primary regains do not count as lost', () => {
@@ -158,8 +158,8 @@ test('the ending says that a lagged copy has replayed a mailbox deletion', () =>
 });
 
 test('the last caption of an SCR run calls its copy a standby copy', () => {
-  const { moments } = runOf('scr', '0s power-off SERVER1', '10m power-on SERVER1').timeline;
-  expect(moments.at(-1)?.text).toBe('The standby copy of SG1 has every closed log');
+  const { captions } = runOf('scr', '0s power-off SERVER1', '10m power-on SERVER1').timeline;
+  expect(captions.at(-1)?.text).toBe('The standby copy of SG1 has every closed log');
 });
 
 test('missing mail awaits redelivery until the database is mounted', () => {

@@ -94,7 +94,7 @@ test.each([
 });
 
 test('filling a log disk names the server if two servers use the same drive letter', () => {
-  expect(runOf('ccr', '0s fill L-2 160kB').timeline.moments[0]?.text).toContain('disk L on NODE2');
+  expect(runOf('ccr', '0s fill L-2 160kB').timeline.captions[0]?.text).toContain('disk L on NODE2');
 });
 
 test('the simulation states that an asynchronous primary is assumed to change its mode', () => {
@@ -106,7 +106,7 @@ test('the simulation states that an asynchronous primary is assumed to change it
     '6m start-service SQL1.sql',
     '7m resume-copy SQL1.sql',
   );
-  expect(run.timeline.moments.at(-1)?.why).toContain(
+  expect(run.timeline.captions.at(-1)?.why).toContain(
     'switched the current primary replica, SQL3, to synchronous commit',
   );
 });

@@ -23,7 +23,7 @@ function labelAt(run: NarratedRun, seconds: number): string | undefined {
 }
 
 const captionOf = ({ timeline }: NarratedRun, headline: RegExp) =>
-  timeline.moments.findLast(({ text }) => headline.test(text));
+  timeline.captions.findLast(({ text }) => headline.test(text));
 
 /** Returns the successive statuses that the reader sees after the first action. */
 function statusesOf(run: NarratedRun): readonly string[] {

@@ -54,7 +54,7 @@ test('the steps of a storyboard are key moments, and the ending replaces the rec
 test('a takeover decides a run, even if a repair follows', () => {
   const run = cluster().at('0s', 'power-off NODE1').at('1h', 'power-on NODE1').run();
   const takeover = run.occurrences.find(({ kind }) => kind === 'group-taken');
-  expect(eventThatDecidedOutcome(narrateRun(run.execution.run))?.happened).toBe(takeover?.at);
+  expect(eventThatDecidedOutcome(narrateRun(run.execution.run))?.eventAt).toBe(takeover?.at);
 });
 
 test('the first static diagram of a power cut shows the moment just before detection, with five heartbeats missed', () => {

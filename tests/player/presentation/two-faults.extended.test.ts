@@ -94,7 +94,7 @@ function holdsLostData({ run, at }: Stop): boolean {
   const disks = run.worldAt(at).copies.flatMap((copy) => copy.disks);
   const { copies, scenario } = run.plan;
   const depth =
-    copies[0]?.kind.keptBy === 'cluster' ? scenario.parameters.lostLogResilienceDepth : 1;
+    copies[0]?.kind.hostKind === 'cluster' ? scenario.parameters.lostLogResilienceDepth : 1;
   const last = events.findLast(
     ({ kind, values }) => kind === 'copy-restored' || (kind === 'restore-ended' && !values.hasLogs),
   );

@@ -172,5 +172,5 @@ test.each([
     .run();
   const { witness } = frameOfExecution(execution, START - 1);
   expect(witness?.statusText).toBe(word);
-  expect(narrateRun(execution.run).timeline.moments[0]?.why).toMatch(why);
+  expect(narrateRun(execution.run).timeline.captions[0]?.why).toMatch(why);
 });

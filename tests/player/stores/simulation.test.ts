@@ -86,21 +86,21 @@ test('an action beyond the run’s action limit shows a message instead of throw
 test('nextStep and previousStep move between narrated events', () => {
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
-  const { moments } = simulation.$view.get().narratedRun.timeline;
-  const texts = moments.slice(1).map(({ at }) => {
+  const { captions } = simulation.$view.get().narratedRun.timeline;
+  const texts = captions.slice(1).map(({ at }) => {
     simulation.nextStep();
     expect(simulation.$view.get().cursor).toBe(at);
     return simulation.$view.get().frame.narratedEvent?.text;
   });
-  expect(texts).toEqual(moments.slice(1).map(({ text }) => text));
+  expect(texts).toEqual(captions.slice(1).map(({ text }) => text));
   simulation.previousStep();
-  expect(simulation.$view.get().frame.narratedEvent?.text).toBe(moments.at(-2)?.text);
+  expect(simulation.$view.get().frame.narratedEvent?.text).toBe(captions.at(-2)?.text);
 });
 
 test('with reduced motion, nextStep stops at the end of each narrated event', () => {
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
-  const [first, second] = simulation.$view.get().narratedRun.timeline.moments;
+  const [first, second] = simulation.$view.get().narratedRun.timeline.captions;
   simulation.nextStep(true);
   expect(simulation.$view.get().cursor).toBe((second?.at ?? 0) - 1);
   expect(simulation.$view.get().frame.narratedEvent?.text).toBe(first?.text);

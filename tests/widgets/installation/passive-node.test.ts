@@ -13,7 +13,7 @@ test('a node without Exchange is never drawn as the mailbox server', () => {
   const plan = planOf(unpackScenario(packScenario(cluster)));
   for (const failoverTest of cluster.tries) {
     const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, failoverTest) });
-    for (const at of [0, ...run.timeline.moments.map((moment) => moment.at), run.end]) {
+    for (const at of [0, ...run.timeline.captions.map((moment) => moment.at), run.end]) {
       const { nodes, clusteredServer } = run.frameAt(at);
       expect(nodes[1]).toMatchObject({ note: 'without Exchange', rows: [] });
       expect(nodes[1]?.activity).not.toBe('active');

@@ -55,8 +55,8 @@ export function EntryRequests({ frame, routes, site }: EntryRequestsProps): VNod
   const isEntered = isServedAt(site) || (site === 0 && routes.some(({ failsAt }) => failsAt));
   return (
     <>
-      {isEntered && <Requests leg="into-site" isFailing={!isServedAt(site)} />}
-      {site === 0 && isServedAt(1) && <Requests leg="past-site" direction="right" />}
+      {isEntered && <Requests segmentClass="into-site" isFailing={!isServedAt(site)} />}
+      {site === 0 && isServedAt(1) && <Requests segmentClass="past-site" direction="right" />}
     </>
   );
 }

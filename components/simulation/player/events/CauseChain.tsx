@@ -19,7 +19,7 @@ export const CauseChain = memo(({ narratedRun, narratedEvent }: CauseChainProps)
   const causeIds = new Set(
     causeChainOf(execution.occurrences, narratedEvent.id).map(({ id }) => id),
   );
-  const causeEvents = timeline.moments
+  const causeEvents = timeline.captions
     .filter(
       (moment) =>
         moment.id !== narratedEvent.id && moment.at <= narratedEvent.at && causeIds.has(moment.id),
@@ -34,9 +34,9 @@ export const CauseChain = memo(({ narratedRun, narratedEvent }: CauseChainProps)
         <>
           <p>Causes, most recent first</p>
           <ol>
-            {shown.map(({ id, happened, text }, index) => (
+            {shown.map(({ id, eventAt, text }, index) => (
               <li key={id} data-root-cause={id === causeEvents.at(-1)?.id}>
-                <span>{describeElapsedTime(happened, firstActionAt ?? 0)}</span>
+                <span>{describeElapsedTime(eventAt, firstActionAt ?? 0)}</span>
                 {text}
                 {index === 1 && causeEvents.length > 4 && (
                   <i> ({causeEvents.length - 3} earlier events not shown)</i>

@@ -43,7 +43,7 @@ export function announcementsOf(simulation: SimulationStore): readonly string[] 
       .map((moment) => `${describeMomentTime(moment, episode)}. ${moment.headline}.`)
       .concat(closing);
   if (ending || !frame.narratedEvent) return closing;
-  const { happened, text, why } = frame.narratedEvent;
-  const from = happened < episode.from ? (narratedRun.firstActionAt ?? 0) : episode.from;
-  return [`${describeElapsedTime(happened, from)}. ${text}. ${why}`];
+  const { eventAt, text, why } = frame.narratedEvent;
+  const from = eventAt < episode.from ? (narratedRun.firstActionAt ?? 0) : episode.from;
+  return [`${describeElapsedTime(eventAt, from)}. ${text}. ${why}`];
 }

@@ -1,5 +1,5 @@
 // The `from` and `until` attributes, which select the part of a run that a `<Do>` or `<Predict>` plays.
-import { parseTimedAction, type Milliseconds, type Plan, type Try } from '#model';
+import { parseTimedAction, type Milliseconds, type Plan, type ScriptedRun } from '#model';
 import type { Problem } from '../../problems.ts';
 import type { MdxComponentUsage } from '../mdx-component-usages.ts';
 import { parseTimeAfterFirstAction, timeAttributeProblems } from './static-figures.ts';
@@ -15,7 +15,7 @@ const parsePlaybackLimit = (text: string | undefined): Milliseconds | undefined 
 /** Returns a tag's limits, measured from the first action. Without a next action, playback has no limit. */
 export function playbackLimitsOf(
   plan: Plan,
-  script: Try | undefined,
+  script: ScriptedRun | undefined,
   attributes: Partial<Limits<string>>,
 ): Limits<Milliseconds> {
   const from = parsePlaybackLimit(attributes.from);

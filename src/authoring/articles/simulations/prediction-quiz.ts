@@ -82,7 +82,7 @@ export function defaultExplanationOf(run: NarratedRun, expect: string): string |
     const instant = (run.firstActionAt ?? run.plan.scenario.start) + time;
     const { state, headline, cause, detail } = endingAt(run, instant);
     if (state !== 'unfinished') return [headline, cause, detail].filter(Boolean).join(' ');
-    event = run.timeline.moments.findLast(({ at }) => at <= instant);
+    event = run.timeline.captions.findLast(({ at }) => at <= instant);
   }
   return event && `${event.text}. ${event.why}`;
 }

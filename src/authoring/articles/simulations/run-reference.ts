@@ -7,7 +7,7 @@ import {
   withServerIds,
   type Plan,
   type Scenario,
-  type Try,
+  type ScriptedRun,
 } from '#model';
 import { memoise, narrateRun, type NarratedRun } from '#presentation';
 import { cachedPlanOf, loadScenario } from '../../scenarios/load.ts';
@@ -21,7 +21,7 @@ const runOfScript = memoise((scenario: Scenario, json: string): NarratedRun => {
   });
 });
 
-const withRunFirst = memoise((scenario: Scenario, first: Try): Scenario => ({
+const withRunFirst = memoise((scenario: Scenario, first: ScriptedRun): Scenario => ({
   ...scenario,
   tries: [first, ...scenario.tries.filter((other) => other !== first)],
 }));
@@ -57,7 +57,11 @@ export function loadReferencedScenario({
  * Returns the scripted run that a `<Do>` plays: the one that it names, or else the scenario's first
  * if that continues its action. Returns undefined if the link performs only its own action.
  */
-export function scriptedRunOfLink(plan: Plan, action: string, run?: string): Try | undefined {
+export function scriptedRunOfLink(
+  plan: Plan,
+  action: string,
+  run?: string,
+): ScriptedRun | undefined {
   const { tries } = plan.scenario;
   if (run !== undefined) return tries.find(({ id }) => id === run);
   const [first, second] = tries[0]?.do ?? [];
@@ -68,7 +72,7 @@ export function scriptedRunOfLink(plan: Plan, action: string, run?: string): Try
 
 /** Finds a scripted run and executes it, so that a page can show the result without playing it. */
 export function executeReferencedRun({ run, ...reference }: ScriptedRunReference): {
-  readonly scriptedRun: Try;
+  readonly scriptedRun: ScriptedRun;
   readonly run: NarratedRun;
 } {
   const plan = planOf(loadReferencedScenario(reference));
@@ -78,7 +82,7 @@ export function executeReferencedRun({ run, ...reference }: ScriptedRunReference
 }
 
 /** True if a scripted run starts with an action, which need not be a valid one. */
-export function startsWithAction(plan: Plan, scriptedRun: Try, action: string): boolean {
+export function startsWithAction(plan: Plan, scriptedRun: ScriptedRun, action: string): boolean {
   const firstAction = scriptedRun.do[0]?.replace(/^\S+\s+/, '') ?? '';
   return (
     withServerIds(plan, firstAction).toLowerCase() === withServerIds(plan, action).toLowerCase()

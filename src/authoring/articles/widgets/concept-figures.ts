@@ -104,7 +104,7 @@ function dependencyProblems(
   const plan = scenario && plans.get(scenario.value);
   if (
     !plan ||
-    (plan.quorum && plan.copies.length === 0 && plan.subject.resources.some(({ disk }) => disk))
+    (plan.quorum && plan.copies.length === 0 && plan.mainGroup.resources.some(({ disk }) => disk))
   )
     return [];
   const message = `scenario "${scenario.value}" is not a cluster with one copy on shared disks; use a scenario that is, such as scc-two-nodes`;

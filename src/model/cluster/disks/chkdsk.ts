@@ -24,11 +24,11 @@ export function startChkdskIfNeeded(
   context: RunContext,
   disk: Disk,
   node: Node,
-  since: EventId,
+  cause: EventId,
 ): Milliseconds {
   return chkdskSettingOf(context, disk)?.value === CHKDSK_NEVER
     ? 0
-    : startDiskCheck(context, disk, node, since);
+    : startDiskCheck(context, disk, node, cause);
 }
 
 /** Fails if the volume is dirty and DiskRunChkDsk is set to "fail instead of running Chkdsk". */
@@ -37,5 +37,5 @@ export function passesDirtyVolumeCheck(context: RunContext, disk: Disk): Conditi
   if (disk.check.value === 'none' || setting?.value !== CHKDSK_FAIL) return CONDITION_MET;
   const why =
     'The volume is marked as dirty, and the disk resource is configured to fail instead of running Chkdsk.';
-  return withFailureReason(conditionResult(false, [disk.check.since, setting.since]), why);
+  return withFailureReason(conditionResult(false, [disk.check.cause, setting.cause]), why);
 }

@@ -37,7 +37,10 @@ export function recheckReservationRenewals(context: RunContext): void {
     const reservation = disk.reservation.value;
     const isHealthy = reservation === node.id && canReachDisk(plan, world, node, disk).holds;
     if (isHealthy && !isReservationChallenged(context, disk)) continue;
-    if (disk.givenUpSince === disk.reservation.since && shouldYieldQuorumDisk(context, node, disk))
+    if (
+      disk.releaseEventId === disk.reservation.cause &&
+      shouldYieldQuorumDisk(context, node, disk)
+    )
       continue;
     // If the renewal due at this exact time has already run, schedule the following one.
     const hasRenewalRun = context.priority > TASK_PRIORITY.periodic;
@@ -66,8 +69,8 @@ export function renewReservation(context: RunContext, disk: Disk): void {
   } else if (access.holds && reservation.value === null) {
     const values = { node: node.id, disk: disk.id };
     const reason = { because, rule: 'renew-reservation' };
-    const since = context.record('reservation-renewed', disk.id, values, reason);
-    disk.reservation = { value: node.id, since };
+    const cause = context.record('reservation-renewed', disk.id, values, reason);
+    disk.reservation = { value: node.id, cause };
   } else if (!plan.quorum) {
     failDisk(context, node, disk, {
       detectedBy: 'access',
@@ -100,18 +103,18 @@ function loseReservation(
 ): void {
   const { plan } = context;
   const isQuorum = isQuorumDisk(plan, disk.id);
-  const quorumDiskCauses = plan.quorum?.disk ? [getQuorumDiskState(context).renewer.since] : [];
+  const quorumDiskCauses = plan.quorum?.disk ? [getQuorumDiskState(context).renewer.cause] : [];
   const why = canReachDisk(plan, context.world, node, disk).holds
     ? RESERVED_BY_ANOTHER_NODE
     : 'The node can no longer reach the disk.';
-  const since = recordReservationLost(context, node, disk, {
+  const cause = recordReservationLost(context, node, disk, {
     because: causeIdsOf(because, quorumDiskCauses),
     why,
   });
   const nodesToStop = isQuorum && getQuorumStrategy(context).nodesToStopOnDiskLoss(context, node);
-  if (!nodesToStop) return failDisk(context, node, disk, lostReservationFailure(since));
+  if (!nodesToStop) return failDisk(context, node, disk, lostReservationFailure(cause));
   stopClusterServices(context, nodesToStop, 'quorum-lost', [
-    since,
+    cause,
     ...membershipViewCauseIds(node),
   ]);
 }
@@ -142,19 +145,19 @@ export function handleLostDiskReservation(context: RunContext, disk: Disk, node:
   )
     return;
   const because = causeIdsOf(disk.reservation, node.system, canReachDisk(plan, world, node, disk));
-  const since = recordReservationLost(context, node, disk, {
+  const cause = recordReservationLost(context, node, disk, {
     because,
     why: RESERVED_BY_ANOTHER_NODE,
   });
-  const hadClaim = node.claims.includes(resource.id);
+  const hadClaim = node.staleResources.includes(resource.id);
   const groupResourceIds = resource.group.resources.map(({ id }) => id);
-  node.claims = node.claims.filter((claim) => !groupResourceIds.includes(claim));
+  node.staleResources = node.staleResources.filter((claim) => !groupResourceIds.includes(claim));
   if (plan.quorum?.model === 'disk' && isQuorumDisk(plan, disk.id))
-    stopClusterService(context, node, 'quorum-lost', [since]);
+    stopClusterService(context, node, 'quorum-lost', [cause]);
   else if (!hadClaim)
     failResource(
       getResourceContext(context, resource, node.partition),
-      lostReservationFailure(since),
+      lostReservationFailure(cause),
     );
 }
 
@@ -172,7 +175,7 @@ function shouldYieldQuorumDisk(context: RunContext, node: Node, disk: Disk): boo
     isQuorumDisk(plan, disk.id) &&
     disk.reservation.value === null &&
     isServiceResponsive(node) &&
-    node.agreement.value !== 'settled' &&
+    node.membershipStage.value !== 'settled' &&
     isUnreachableByClients(context, node).holds
   );
 }
@@ -180,11 +183,11 @@ function shouldYieldQuorumDisk(context: RunContext, node: Node, disk: Disk): boo
 /** Makes the owner node release the quorum disk. Repeated calls have no effect. */
 function yieldQuorumDisk(context: RunContext, node: Node, disk: Disk): void {
   const { renewer, reservation } = disk;
-  if (disk.givenUpSince === reservation.since) return;
+  if (disk.releaseEventId === reservation.cause) return;
   const unreachable = isUnreachableByClients(context, node);
-  const because = causeIdsOf(renewer, reservation, node.agreement, unreachable);
+  const because = causeIdsOf(renewer, reservation, node.membershipStage, unreachable);
   const values = { node: node.id, disk: disk.id };
-  const since = context.record('quorum-given-up', disk.id, values, { because, rule: 'give-way' });
-  disk.reservation = { value: null, since };
-  disk.givenUpSince = since;
+  const cause = context.record('quorum-given-up', disk.id, values, { because, rule: 'give-way' });
+  disk.reservation = { value: null, cause };
+  disk.releaseEventId = cause;
 }

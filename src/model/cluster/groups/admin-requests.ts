@@ -1,5 +1,6 @@
 import { getOrThrow, getById } from '../../core/kernel/lookup.ts';
 import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import { atSentenceStart, inSentence } from '../../core/wording/names.ts';
 import {
   refuseAlreadyInState,
@@ -50,7 +51,7 @@ export function ownerNotReadyRefusal({
     );
   const isBusy =
     state.movingTo.value !== null ||
-    owner.agreement.value !== 'settled' ||
+    owner.membershipStage.value !== 'settled' ||
     owner.leaving.value !== 'no';
   return isBusy
     ? createRefusal(
@@ -96,7 +97,7 @@ export function moveTargetsOf(buttonContext: ButtonContext): readonly string[] {
   const isValidTarget = (node: Node): boolean =>
     node !== owner &&
     isResponsivePartitionMember(node, partitionIndex) &&
-    node.agreement.value === 'settled' &&
+    node.membershipStage.value === 'settled' &&
     targetRefusal(groupContext, node) === null;
   return ownerNotReadyRefusal(groupContext)
     ? []
@@ -132,13 +133,13 @@ export function startPlannedGroupMove(
   if (target === null) return noTargetRefusal;
   const targetRejection = targetRefusal(groupContext, target);
   if (targetRejection) return targetRejection;
-  const targetCauses = to === null ? bestOwner : canHostGroup(context, from, group, target);
+  const targetCauses = to === null ? bestOwner.causes : canHostGroup(context, from, group, target);
   const reason = eventReasonForUserAction(
-    [state.owner, state.movingTo, from.service, from.agreement],
+    [state.owner, state.movingTo, from.service, from.membershipStage],
     targetCauses,
   );
-  const since = beginGroupMove(groupContext, 'move-started', target, reason);
-  if (state.desiredState.value === 'failed') state.desiredState = { value: 'online', since };
+  const cause = beginGroupMove(groupContext, 'move-started', target, reason);
+  if (state.desiredState.value === 'failed') state.desiredState = { value: 'online', cause };
   return null;
 }
 
@@ -158,7 +159,7 @@ function bringOnlineRefusal(
   chain: readonly ResolvedResource[],
   requested = chain,
 ): Refusal | null {
-  if (state.awaitsForce) return FORCED_FAILOVER_REQUIRED_REFUSAL;
+  if (state.needsForcedFailover) return FORCED_FAILOVER_REQUIRED_REFUSAL;
   const ownersOf = (resource: ResolvedResource): readonly string[] =>
     possibleOwnersOf(context, resource).value;
   const barredResource = chain.find((resource) => !ownersOf(resource).includes(owner.id));
@@ -216,18 +217,18 @@ export function bringOnline(context: RunContext, part: string): Refusal | null {
     owner.service,
     downCauses,
   );
-  const since = resource
+  const cause = resource
     ? context.record('resource-brought-online', part, { resource: part }, reason)
     : context.record('group-brought-online', part, { group: part }, reason);
   if (!resource) {
     state.failovers = [];
     for (const ownerResource of ownerResources)
       getResourceState(partitionState, ownerResource).failures = [];
-  } else if (state.desiredState.value !== 'online') keepOthersOffline(groupContext, chain, since);
-  state.desiredState = { value: 'online', since };
+  } else if (state.desiredState.value !== 'online') keepOthersOffline(groupContext, chain, cause);
+  state.desiredState = { value: 'online', cause };
   for (const downState of downStates) {
-    downState.desiredState = { value: 'online', since };
-    resetResourceFailures(downState, since);
+    downState.desiredState = { value: 'online', cause };
+    resetResourceFailures(downState, cause);
   }
   return null;
 }
@@ -236,7 +237,7 @@ function dependencyChainOf(
   { context, partitionState }: GroupContext<ReadContext>,
   resource: ResolvedResource,
 ): readonly ResolvedResource[] {
-  if (getResourceState(partitionState, resource).aloneSince !== null) return [resource];
+  if (getResourceState(partitionState, resource).standbyMoveEventId !== null) return [resource];
   const dependencies = new Set([resource]);
   for (const { providers } of dependencies)
     for (const providerIndex of providers)
@@ -259,13 +260,13 @@ function failedOrTakenOffline(
 function keepOthersOffline(
   { group, partitionState }: GroupContext,
   chain: readonly ResolvedResource[],
-  since: number,
+  cause: EventId,
 ): void {
   for (const resource of group.resources) {
     const resourceState = getResourceState(partitionState, resource);
-    if (chain.includes(resource)) resourceState.desiredState = { value: 'online', since };
+    if (chain.includes(resource)) resourceState.desiredState = { value: 'online', cause };
     else if (resourceState.state.value !== 'online')
-      resourceState.desiredState = { value: 'offline', since };
+      resourceState.desiredState = { value: 'offline', cause };
   }
 }
 
@@ -339,10 +340,10 @@ export function takeOffline(context: RunContext, part: string): Refusal | null {
     state.owner,
     owner.service,
   );
-  const since = resource
+  const cause = resource
     ? context.record('resource-taken-offline', part, { resource: part }, reason)
     : context.record('group-taken-offline', part, { group: part }, reason);
-  (resourceState ?? state).desiredState = { value: 'offline', since };
-  if (resourceState?.state.value === 'failed') resourceState.state = { value: 'offline', since };
+  (resourceState ?? state).desiredState = { value: 'offline', cause };
+  if (resourceState?.state.value === 'failed') resourceState.state = { value: 'offline', cause };
   return null;
 }

@@ -94,7 +94,7 @@ function describeLeftOffline(
 
 function takeoverHeadline({ group, to }: GroupEvents['group-taken'], plan: Plan): Headline {
   const hasSharedDisks =
-    hasDisk(plan, group) && plan.mailboxServers.length === 1 && group === plan.subject.id;
+    hasDisk(plan, group) && plan.mailboxServers.length === 1 && group === plan.mainGroup.id;
   return turningPoint(
     'pending',
     `${to} takes over ${hasSharedDisks ? 'the shared disks' : groupName(plan, group)}`,

@@ -76,7 +76,7 @@ export function describeFailureResponse(
   if (failures <= maxRestarts) return `${limitText}.`;
   if (action.value === 'fail-over')
     return `${limitText}, so the cluster tries to fail over the whole resource group.`;
-  const isAssumed = action.since === INITIAL_EVENT_ID && isNoFailoverAssumed(context, resource);
+  const isAssumed = action.cause === INITIAL_EVENT_ID && isNoFailoverAssumed(context, resource);
   const noFailover = isAssumed
     ? 'the simulation assumes that this failure does not trigger a failover'
     : 'the resource is configured not to trigger a failover';

@@ -152,7 +152,7 @@ export function groupContextForAdminRequest<Context extends ReadContext>(
  * tasks that are due at the same time.
  */
 export function scheduleGroupReconcile({ context, group, partitionIndex }: GroupContext): void {
-  context.schedule(context.at, 'group-decides', group, partitionIndex);
+  context.schedule(context.at, 'group-reconcile', group, partitionIndex);
 }
 
 /** Schedules a check of what a group must start, stop or move, on all sides of a split cluster. */
@@ -172,9 +172,9 @@ export function isResourceDown({ state }: ClusterResource): boolean {
 }
 
 /** Clears the failure count, and sets a failed resource to offline so that it can start again. */
-export function resetResourceFailures(resourceState: ClusterResource, since: EventId): void {
+export function resetResourceFailures(resourceState: ClusterResource, cause: EventId): void {
   resourceState.failures = [];
-  if (resourceState.state.value === 'failed') resourceState.state = { value: 'offline', since };
+  if (resourceState.state.value === 'failed') resourceState.state = { value: 'offline', cause };
 }
 
 /** True if a group or resource is to stay offline until an administrator brings it online. */
@@ -182,12 +182,12 @@ export const isOfflineByRequest = ({ desiredState }: ClusterResource | ClusterGr
   desiredState.value === 'offline' && !('isTemporary' in desiredState);
 
 /** Assigns a group to a node and remembers the previous owner. */
-export function setGroupOwner(group: ClusterGroup, to: string, since: EventId): void {
+export function setGroupOwner(group: ClusterGroup, to: string, cause: EventId): void {
   const { owner, formerOwners } = group;
   if (owner.value !== to)
     group.formerOwners = [owner, ...formerOwners.filter(({ value }) => value !== to)];
-  group.owner = { value: to, since };
-  group.movingTo = { value: null, since };
+  group.owner = { value: to, cause };
+  group.movingTo = { value: null, cause };
 }
 
 /** Starts a move. All resources in the group go offline before the owner changes. */
@@ -199,7 +199,7 @@ export function beginGroupMove(
 ): EventId {
   const { owner, desiredState } = state;
   const values = { group: group.id, from: owner.value, to, wanted: desiredState.value };
-  const since = context.record(kind, group.id, values, reason);
-  state.movingTo = { value: to, since };
-  return since;
+  const cause = context.record(kind, group.id, values, reason);
+  state.movingTo = { value: to, cause };
+  return cause;
 }

@@ -101,7 +101,7 @@ export function applyProcessAction(
     return refuseAlreadyInState(context.plan, resource.id, health.value);
   resourceContext.resourceState.health = {
     value: to,
-    since: recordResourceEvent(
+    cause: recordResourceEvent(
       resourceContext,
       kind,
       eventReasonForUserAction(system, state, health),
@@ -128,7 +128,7 @@ export function hangHealthCheck(context: RunContext, part: string): Refusal | nu
     resourceContextOf(groupContextInRunningPartition(context, resource.group), resource);
   const node = resourceContext ? resourceContext.owner : nodeMonitoringShareWitness(context);
   if (!node) return noClusterRefusal(plan, 'hang-check');
-  const { value, since: onlineSince } = resourceContext
+  const { value, cause: onlineCause } = resourceContext
     ? resourceContext.resourceState.state
     : world.witnessState;
   if (resourceContext && value !== 'online')
@@ -148,7 +148,7 @@ export function hangHealthCheck(context: RunContext, part: string): Refusal | nu
       `A health check on ${node.id} is already hung. The simulation allows only one hung health check per node.`,
     );
   const values = { resource: part, node: node.id };
-  const since = context.record('check-hung', part, values, eventReasonForUserAction(onlineSince));
+  const cause = context.record('check-hung', part, values, eventReasonForUserAction(onlineCause));
   const pollSchedule = resourceContext
     ? {
         base: resourceContext.resourceState.pollBase,
@@ -156,7 +156,7 @@ export function hangHealthCheck(context: RunContext, part: string): Refusal | nu
       }
     : shareWitnessCheckSchedule(context);
   const endsAt = firstTickAtOrAfter(pollSchedule, at) + parameters.deadlockTimeout;
-  node.hungCheck = { part, since, endsAt };
+  node.hungCheck = { part, cause, endsAt };
   if (parameters.deadlockTimeout < RETRY_DISABLED)
     context.schedule(endsAt, 'resource-host-ends', node);
   return null;

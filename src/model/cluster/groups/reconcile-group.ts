@@ -70,17 +70,17 @@ export function reconcileGroup(groupContext: GroupContext): void {
   if (owner.partition !== partitionIndex || !isServiceResponsive(owner)) return;
   // Resources cannot start until the resource host process has started.
   if (owner.hostStartsAt > context.at)
-    return context.schedule(owner.hostStartsAt, 'group-decides', group, partitionIndex);
+    return context.schedule(owner.hostStartsAt, 'group-reconcile', group, partitionIndex);
   if (owner.leaving.value !== 'no') moveGroupOffLeavingNode(groupContext);
   const toStop = resourcesToStopIn(groupContext);
-  for (const resource of group.steps.toReversed())
-    if (toStop.has(resource.number))
+  for (const resource of group.startOrder.toReversed())
+    if (toStop.has(resource.index))
       stopResourceIfRequired(resourceContextOf(groupContext, resource), toStop);
   if (state.movingTo.value !== null) completeMove(groupContext);
-  for (const resource of group.steps) {
+  for (const resource of group.startOrder) {
     // Start no resources if the group is about to move or this view of the cluster was replaced.
     if (state.movingTo.value !== null || getGroupState(partitionState, group) !== state) return;
-    if (!toStop.has(resource.number) && isResourceDown(getResourceState(partitionState, resource)))
+    if (!toStop.has(resource.index) && isResourceDown(getResourceState(partitionState, resource)))
       startResourceIfReady(resourceContextOf(groupContext, resource), toStop);
   }
 }
@@ -93,7 +93,7 @@ function resourcesToStopIn(groupContext: GroupContext): ResourcesToStop {
   const { group, partitionState } = groupContext;
   const groupStopCauses = causesToStopGroup(groupContext);
   const toStop = new Map<number, readonly EventId[]>();
-  for (const resource of group.steps) {
+  for (const resource of group.startOrder) {
     const { desiredState, state } = getResourceState(partitionState, resource);
     const shouldBeOnline = desiredState.value === 'online';
     // Skip a resource that is already offline: it cannot start before its dependencies anyway.
@@ -103,9 +103,9 @@ function resourcesToStopIn(groupContext: GroupContext): ResourcesToStop {
       groupStopCauses ??
       (shouldBeOnline
         ? missingProviderCauses(resourceContextOf(groupContext, resource), toStop)
-        : [desiredState.since]);
+        : [desiredState.cause]);
     if (because && !isRetainedQuorumDisk(groupContext, resource))
-      toStop.set(resource.number, because);
+      toStop.set(resource.index, because);
   }
   return toStop;
 }
@@ -114,14 +114,14 @@ function resourcesToStopIn(groupContext: GroupContext): ResourcesToStop {
 function causesToStopGroup(groupContext: GroupContext): readonly EventId[] | undefined {
   const { context, state, owner } = groupContext;
   const { movingTo, desiredState } = state;
-  if (movingTo.value !== null) return [movingTo.since];
-  if (desiredState.value === 'offline') return [desiredState.since];
+  if (movingTo.value !== null) return [movingTo.cause];
+  if (desiredState.value === 'offline') return [desiredState.cause];
   if (owner.leaving.value !== 'no')
-    return [owner.leaving.since, ...chooseNextGroupOwner(groupContext, 'resource-failed').since];
+    return [owner.leaving.cause, ...chooseNextGroupOwner(groupContext, 'resource-failed').causes];
   const isFailedGroupStopped =
     desiredState.value === 'failed' && context.parameters.failedGroupGoesOffline === 1;
   return isFailedGroupStopped || isGroupOnIneligibleNode(groupContext).holds
-    ? [desiredState.since]
+    ? [desiredState.cause]
     : undefined;
 }
 
@@ -143,12 +143,12 @@ function missingProviderCauses(
   { partitionState, resource, resourceState }: ResourceContext,
   toStop: ResourcesToStop,
 ): readonly EventId[] | undefined {
-  if (resourceState.aloneSince !== null) return undefined;
+  if (resourceState.standbyMoveEventId !== null) return undefined;
   const causesByProvider = resource.providers.map((provider) => {
     const { state } = resourceAtIndex(partitionState, provider);
     return state.value === 'online'
       ? toStop.get(provider)
-      : conditionResultFromEvent(false, state.since).since;
+      : conditionResultFromEvent(false, state.cause).since;
   });
   const lastCauses = causesByProvider.findLast((causes) => causes !== undefined);
   if (!resource.dependsOnAny || !lastCauses) return lastCauses;
@@ -174,7 +174,7 @@ function dependentsDown(
 /** Stops a resource that must go offline: cleanly if possible, otherwise by terminating it. */
 function stopResourceIfRequired(resourceContext: ResourceContext, toStop: ResourcesToStop): void {
   const { state, health } = resourceContext.resourceState;
-  const because = toStop.get(resourceContext.resource.number);
+  const because = toStop.get(resourceContext.resource.index);
   if (!because) return;
   if (state.value === 'online-pending')
     return terminateResource(resourceContext, causeIdsOf(because, state), CONDITION_MET);
@@ -213,11 +213,11 @@ function startResourceIfReady(resourceContext: ResourceContext, toStop: Resource
 
 /** Holds if a failed resource is still within its restart threshold (KB 947712, RestartPeriod). */
 function mayRestart({ context, resource, resourceState, owner }: ResourceContext): ConditionResult {
-  const { value, since } = restartThresholdOf(context, resource);
+  const { value, cause } = restartThresholdOf(context, resource);
   return every(
     checkStateHasValue(restartActionOf(context, resource), 'restart', 'fail-over'),
     conditionResult(resourceState.failures.length <= value, [
-      since,
+      cause,
       ...resourceState.failures.map(({ id }) => id),
     ]),
     checkNodeNotPaused(context, owner, resource),
@@ -236,13 +236,13 @@ function mayFailOver(
     state.failovers,
     context.at - failoverPeriodOf(context, group).value,
   );
-  const { value, since } = failoverThresholdOf(context, group);
+  const { value, cause } = failoverThresholdOf(context, group);
   const maxFailovers =
     value === ONE_FAILOVER_PER_OTHER_NODE ? context.plan.nodes.length - 1 : value;
   return every(
-    conditionResult(target.value !== null, target.since),
+    conditionResult(target.value !== null, target.causes),
     conditionResult(recentFailovers.length < maxFailovers, [
-      since,
+      cause,
       ...recentFailovers.map(({ id }) => id),
     ]),
   );
@@ -283,9 +283,9 @@ function recoverFailedResource(
       causeIdsOf(resourceState.state, restartAllowed, dependentsAreDown, state.desiredState),
     );
   }
-  const { agreement } = from;
+  const { membershipStage } = from;
   const action = restartActionOf(context, resource);
-  if (agreement.value !== 'settled' || action.value !== 'fail-over') return;
+  if (membershipStage.value !== 'settled' || action.value !== 'fail-over') return;
   const notPaused = checkNodeNotPaused(context, from, resource);
   const target = chooseNextGroupOwner(resourceContext, 'resource-failed');
   const failoverAllowed = mayFailOver(resourceContext, target);
@@ -295,7 +295,7 @@ function recoverFailedResource(
     const because = causeIdsOf(
       resourceState.state,
       action,
-      agreement,
+      membershipStage,
       failoverAllowed,
       restartAllowed,
     );
@@ -303,9 +303,9 @@ function recoverFailedResource(
       ? ''
       : `${from.id} is paused, so the cluster does not restart that node’s failed resources.`;
     const values = { ...ids, from: from.id, to: target.value.id };
-    const since = context.record('failover-started', group.id, values, { because, rule, why });
-    state.movingTo = { value: target.value.id, since };
-    state.failovers = [...state.failovers, { at, id: since }];
+    const cause = context.record('failover-started', group.id, values, { because, rule, why });
+    state.movingTo = { value: target.value.id, cause };
+    state.failovers = [...state.failovers, { at, id: cause }];
     return scheduleGroupReconcile(resourceContext);
   }
   if (!notPaused.holds)
@@ -315,20 +315,20 @@ function recoverFailedResource(
       causeIdsOf(resourceState.state, restartAllowed, failoverAllowed, notPaused),
     );
   const obstacle = target.value === null ? 'no-member' : 'used-up';
-  const because = causeIdsOf(restartAllowed, failoverAllowed, agreement);
+  const because = causeIdsOf(restartAllowed, failoverAllowed, membershipStage);
   const reason = { because, rule, why: describeFailedGroup(context, resource, obstacle) };
-  const since = context.record('group-failed', group.id, { ...ids, obstacle }, reason);
-  state.desiredState = { value: 'failed', since };
+  const cause = context.record('group-failed', group.id, { ...ids, obstacle }, reason);
+  state.desiredState = { value: 'failed', cause };
   scheduleGroupReconcile(resourceContext);
   // With disk-only quorum, losing the quorum disk stops the cluster. Forced quorum is exempt.
   const isDiskOnlyQuorumGroup = plan.quorum?.model === 'disk' && plan.quorum.group === group;
   if (isDiskOnlyQuorumGroup && !from.forced && !isQuorumDiskOnline(resourceContext))
-    stopClusterServices(context, membershipViewOfNode(context, from), 'quorum-lost', [since]);
+    stopClusterServices(context, membershipViewOfNode(context, from), 'quorum-lost', [cause]);
 }
 
 /** True if the group contains the quorum disk and it is online, even if other resources failed. */
 function isQuorumDiskOnline({ context, group, partitionState }: GroupContext): boolean {
-  const disk = group.steps.find((resource) => isQuorumDisk(context.plan, resource.disk));
+  const disk = group.startOrder.find((resource) => isQuorumDisk(context.plan, resource.disk));
   return disk !== undefined && getResourceState(partitionState, disk).state.value === 'online';
 }
 
@@ -340,7 +340,9 @@ function isQuorumDiskOnline({ context, group, partitionState }: GroupContext): b
  */
 function completeMove(groupContext: GroupContext): void {
   const { context, group, state, partitionState, owner: from } = groupContext;
-  const resourceStates = group.steps.map((resource) => getResourceState(partitionState, resource));
+  const resourceStates = group.startOrder.map((resource) =>
+    getResourceState(partitionState, resource),
+  );
   if (state.movingTo.value === null || !resourceStates.every(isResourceDown)) return;
   const to = getById(context.world.nodes, state.movingTo.value);
   const peerState = peerStateOf(from, to);
@@ -350,8 +352,8 @@ function completeMove(groupContext: GroupContext): void {
     isPossibleOwner(context, group, to),
   );
   const reachable = canReachClusterService(context, from, to);
-  if (targetEligible.holds ? !reachable.holds : from.agreement.value !== 'settled') return;
-  const contactCauses = targetEligible.holds ? reachable : [peerState, from.agreement];
+  if (targetEligible.holds ? !reachable.holds : from.membershipStage.value !== 'settled') return;
+  const contactCauses = targetEligible.holds ? reachable : [peerState, from.membershipStage];
   const states = resourceStates.map((resource) => resource.state);
   const reason = {
     because: causeIdsOf(state.movingTo, targetEligible, contactCauses, states),
@@ -359,19 +361,19 @@ function completeMove(groupContext: GroupContext): void {
   };
   const target = targetEligible.holds ? to.id : from.id;
   const values = { group: group.id, from: from.id, to: target, wanted: state.desiredState.value };
-  const since = context.record('group-moved', group.id, values, reason);
-  setGroupOwner(state, target, since);
+  const cause = context.record('group-moved', group.id, values, reason);
+  setGroupOwner(state, target, cause);
   for (const resourceState of resourceStates) {
-    resourceState.state = { value: 'offline', since };
+    resourceState.state = { value: 'offline', cause };
     resourceState.failures = [];
   }
   if (!targetEligible.holds && !isPossibleOwner(context, group, from).holds)
-    failGroupOnIneligibleOwner(groupContext, since);
+    failGroupOnIneligibleOwner(groupContext, cause);
 }
 
 /** Re-evaluates each moving group, in case its target node has become reachable. */
 export function recheckGroupMoves(context: RunContext): void {
   for (const group of context.plan.allGroups)
     if (getGroupState(context.world, group).movingTo.value !== null)
-      context.schedule(context.at, 'group-decides', group);
+      context.schedule(context.at, 'group-reconcile', group);
 }

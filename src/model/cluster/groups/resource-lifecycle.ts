@@ -56,9 +56,9 @@ export function recordResourceEvent<Kind extends NodeResourceEventKind>(
 function setResourceState(
   { context, resource, resourceState, owner, partitionIndex }: ResourceContext,
   value: ResourceState,
-  since: EventId,
+  cause: EventId,
 ): void {
-  resourceState.state = { value, since };
+  resourceState.state = { value, cause };
   resourceState.stateSince = context.at;
   // Only an online resource can have a hung health check, so any change of state ends the call.
   if (owner.hungCheck?.part === resource.id && owner.partition === partitionIndex) {
@@ -108,8 +108,8 @@ export function areDependenciesOnline({
   resourceState,
 }: ResourceContext): ConditionResult {
   const { dependsOnAny, providers } = resource;
-  if (resourceState.aloneSince !== null)
-    return conditionResultFromEvent(true, resourceState.aloneSince);
+  if (resourceState.standbyMoveEventId !== null)
+    return conditionResultFromEvent(true, resourceState.standbyMoveEventId);
   const isOnline = (index: number): ConditionResult =>
     checkStateHasValue(resourceAtIndex(partitionState, index).state, 'online');
   const online = dependsOnAny
@@ -132,19 +132,19 @@ export function beginResourceOnline(
   const type = context.resourceTypes[resource.type];
   const attempt = resourceState.state.value === 'failed' ? resourceState.failures.length + 1 : 1;
   const reason = { because, rule: 'bring-online' };
-  const since = recordResourceEvent(resourceContext, 'resource-going-online', reason, { attempt });
+  const cause = recordResourceEvent(resourceContext, 'resource-going-online', reason, { attempt });
   // This attempt replaces any retry scheduled for an earlier failure.
   cancelResourceTasks(resourceContext, 'retry-due');
-  setResourceState(resourceContext, 'online-pending', since);
+  setResourceState(resourceContext, 'online-pending', cause);
   resourceState.attemptSince = context.at;
-  if (resourceState.health.value !== 'well') resourceState.health = { value: 'well', since };
+  if (resourceState.health.value !== 'well') resourceState.health = { value: 'well', cause };
   resourceState.preparing = false;
   resourceState.obstacle = null;
   const limit = pendingLimitOf(resourceContext);
   const canStart = canResourceStart(resourceContext);
-  const fault = canStart.holds ? triggerStartFault(context, resource.id, owner.id, since) : null;
+  const fault = canStart.holds ? triggerStartFault(context, resource.id, owner.id, cause) : null;
   if (fault?.hangs) {
-    resourceState.health = { value: 'hung', since: fault.since };
+    resourceState.health = { value: 'hung', cause: fault.cause };
     return scheduleTransitionEnd(resourceContext, limit);
   }
   const startResult = fault?.startResult ?? canStart;
@@ -155,7 +155,7 @@ export function beginResourceOnline(
       Math.min(type.failedAttemptDuration(parameters, resource), limit),
     );
   }
-  const preparationMs = type.prepare?.(context, resource, owner, since) ?? 0;
+  const preparationMs = type.prepare?.(context, resource, owner, cause) ?? 0;
   resourceState.preparing = preparationMs > 0;
   scheduleTransitionEnd(
     resourceContext,
@@ -169,11 +169,11 @@ export function beginResourceOffline(
   because: readonly EventId[],
 ): void {
   const { context, resource, resourceState } = resourceContext;
-  const since = recordResourceEvent(resourceContext, 'resource-going-offline', {
+  const cause = recordResourceEvent(resourceContext, 'resource-going-offline', {
     because,
     rule: 'take-offline',
   });
-  setResourceState(resourceContext, 'offline-pending', since);
+  setResourceState(resourceContext, 'offline-pending', cause);
   cancelResourceTasks(resourceContext, 'poll-due');
   const offlineMs = context.resourceTypes[resource.type].offlineDuration(
     context.parameters,
@@ -204,15 +204,15 @@ function finishOfflineTransition(resourceContext: ResourceContext): void {
   const isClean = canRun.holds && resourceState.health.value === 'well' && context.at >= endsAt;
   const because = causeIdsOf(resourceState.state, canRun, resourceState.health);
   const why = `${owner.id} stopped the resource cleanly.`;
-  const since = isClean
+  const cause = isClean
     ? recordResourceEvent(resourceContext, 'resource-offline', {
         because,
         rule: 'take-offline',
         why,
       })
     : recordUncleanStop(resourceContext, because, canRun);
-  setResourceState(resourceContext, 'offline', since);
-  type[isClean ? 'onOffline' : 'onTerminated']?.(context, resource, owner, since);
+  setResourceState(resourceContext, 'offline', cause);
+  type[isClean ? 'onOffline' : 'onTerminated']?.(context, resource, owner, cause);
 }
 
 const UNCLEAN_STOP_REASONS = {
@@ -261,7 +261,7 @@ function finishOnlineAttempt(resourceContext: ResourceContext): void {
   const isStuck = health.value === 'hung' || (obstacle === null && onlineMs > limit);
   if (isStuck && !resourceState.preparing && context.at - resourceState.stateSince >= limit) {
     const why = 'The resource did not come online within the timeout.';
-    return failResource(resourceContext, { detectedBy: 'time-out', why, because: [health.since] });
+    return failResource(resourceContext, { detectedBy: 'time-out', why, because: [health.cause] });
   }
   const startResult =
     obstacle ?? every(canResourceRun(resourceContext), areDependenciesOnline(resourceContext));
@@ -272,7 +272,7 @@ function finishOnlineAttempt(resourceContext: ResourceContext): void {
     return failResource(resourceContext, {
       detectedBy: 'attempt',
       why,
-      because: [...startResult.since, health.since],
+      because: [...startResult.since, health.cause],
     });
   }
   if (resourceState.preparing) {
@@ -284,10 +284,10 @@ function finishOnlineAttempt(resourceContext: ResourceContext): void {
   }
   const tookMs = context.at - resourceState.attemptSince;
   const reason = { because: causeIdsOf(resourceState.state, startResult), rule: 'bring-online' };
-  const since = recordResourceEvent(resourceContext, 'resource-online', reason, { tookMs });
-  setResourceState(resourceContext, 'online', since);
+  const cause = recordResourceEvent(resourceContext, 'resource-online', reason, { tookMs });
+  setResourceState(resourceContext, 'online', cause);
   resourceState.pollBase = context.at + resource.pollOffset;
-  type.onOnline?.(context, resource, owner, since);
+  type.onOnline?.(context, resource, owner, cause);
 }
 
 /** Reschedules a pending transition when the resource's process crashes, stops or hangs. */
@@ -344,70 +344,70 @@ export function failResource(
     rule: 'fail-resource',
     why: `${why} ${describeFailureResponse(context, resource, owner, failures)}`.trim(),
   };
-  const since = recordResourceEvent(resourceContext, 'resource-failed', reason, {
+  const cause = recordResourceEvent(resourceContext, 'resource-failed', reason, {
     failures,
     how: detectedBy,
   });
-  resourceState.failures = [...recentFailures, { at: context.at, id: since }];
-  abortResource(resourceContext, 'failed', since);
+  resourceState.failures = [...recentFailures, { at: context.at, id: cause }];
+  abortResource(resourceContext, 'failed', cause);
   scheduleGroupReconcile(resourceContext);
 }
 
 function abortResource(
   resourceContext: ResourceContext,
   state: 'failed' | 'offline',
-  since: EventId,
+  cause: EventId,
 ): void {
   const { context, resource, resourceState, owner } = resourceContext;
   cancelResourceTasks(resourceContext, 'poll-due', 'resource-step-ends');
-  setResourceState(resourceContext, state, since);
+  setResourceState(resourceContext, state, cause);
   resourceState.preparing = false;
-  context.resourceTypes[resource.type].onTerminated?.(context, resource, owner, since);
+  context.resourceTypes[resource.type].onTerminated?.(context, resource, owner, cause);
 }
 
 /** Stops a resource immediately, without a clean shutdown. */
-export function stopResourceAbruptly(resourceContext: ResourceContext, since: EventId): void {
+export function stopResourceAbruptly(resourceContext: ResourceContext, cause: EventId): void {
   // Cancel any restart or retry that is still queued from an earlier failure.
   cancelResourceTasks(resourceContext, 'restart-due', 'retry-due');
   if (resourceContext.resourceState.state.value !== 'offline')
-    abortResource(resourceContext, 'offline', since);
+    abortResource(resourceContext, 'offline', cause);
 }
 
 /** Stops all resources in a group immediately and clears their failure counts. */
-export function stopGroupAbruptly(groupContext: GroupContext, since: EventId): void {
-  for (const resource of groupContext.group.steps) {
+export function stopGroupAbruptly(groupContext: GroupContext, cause: EventId): void {
+  for (const resource of groupContext.group.startOrder) {
     const resourceContext = resourceContextOf(groupContext, resource);
-    stopResourceAbruptly(resourceContext, since);
+    stopResourceAbruptly(resourceContext, cause);
     resourceContext.resourceState.failures = [];
   }
 }
 
 /** Stops all of a node's groups immediately. The next owner counts failures from zero. */
-export function stopNodeGroupsAbruptly(context: RunContext, node: Node, since: EventId): void {
+export function stopNodeGroupsAbruptly(context: RunContext, node: Node, cause: EventId): void {
   const why = `The resource stopped along with all other resources on ${node.id}.`;
   for (const group of context.plan.allGroups) {
     const groupContext = getGroupContext(context, group, node.partition);
     const { state } = groupContext;
     if (state.owner.value !== node.id) continue;
-    state.movingTo = { value: null, since };
+    state.movingTo = { value: null, cause };
     state.leftOfflineBy = [];
     // A group that failed because this node is not a possible owner stays failed after a restart.
     if (state.desiredState.value === 'failed' && !isGroupOnIneligibleNode(groupContext).holds)
-      state.desiredState = { value: 'online', since };
-    for (const resource of group.steps.toReversed())
-      recordAbruptResourceStop(resourceContextOf(groupContext, resource), since, why);
-    stopGroupAbruptly(groupContext, since);
+      state.desiredState = { value: 'online', cause };
+    for (const resource of group.startOrder.toReversed())
+      recordAbruptResourceStop(resourceContextOf(groupContext, resource), cause, why);
+    stopGroupAbruptly(groupContext, cause);
   }
 }
 
 /** Records that a resource went offline because its node, service or host process stopped. */
 export function recordAbruptResourceStop(
   resourceContext: ResourceContext,
-  since: EventId,
+  cause: EventId,
   why: string,
   rule = 'end-with-service',
 ): void {
-  const because = causeIdsOf(since, resourceContext.resourceState.state);
+  const because = causeIdsOf(cause, resourceContext.resourceState.state);
   if (!isResourceDown(resourceContext.resourceState))
     recordResourceEvent(resourceContext, 'resource-offline', { because, rule, why });
 }

@@ -87,7 +87,7 @@ function nextDetectedFault(
   // For a generic service, both polls test only whether the process is running (KB 914458).
   if (health.value === 'hung' && resource.type === 'generic') return null;
   const at = health.value === 'hung' ? nextIsAliveAt : firstPollAt;
-  return { result: conditionResultFromEvent(false, health.since), at };
+  return { result: conditionResultFromEvent(false, health.cause), at };
 }
 
 /**
@@ -193,11 +193,11 @@ export function retryFailedResource(resourceContext: ResourceContext): void {
   );
   const reason = { because, rule: 'retry-resource' };
   const values = { resource: resource.id };
-  const since = context.record('resource-retried', resource.id, values, reason);
-  resourceState.state = { value: 'offline', since };
+  const cause = context.record('resource-retried', resource.id, values, reason);
+  resourceState.state = { value: 'offline', cause };
   resourceState.failures = [];
   if (groupState.desiredState.value === 'failed')
-    groupState.desiredState = { value: 'online', since };
+    groupState.desiredState = { value: 'online', cause };
   scheduleGroupReconcile(resourceContext);
 }
 
@@ -221,22 +221,27 @@ export function terminateResourceHost(context: RunContext, node: Node): void {
   if (!isStillOnNode || (checkedResource && checkedResource.resourceState.state.value !== 'online'))
     return;
   const currentState = checkedResource ? checkedResource.resourceState.state : world.witnessState;
-  const isAlone = world.separate.includes(part);
-  const values = { node: node.id, resource: part, waitedMs: parameters.deadlockTimeout, isAlone };
+  const hasOwnProcess = world.separatelyHostedResources.includes(part);
+  const values = {
+    node: node.id,
+    resource: part,
+    waitedMs: parameters.deadlockTimeout,
+    isAlone: hasOwnProcess,
+  };
   const reason = { because: causeIdsOf(hungCheck, currentState), rule: 'end-resource-host' };
-  const since = context.record('resource-host-ended', node.id, values, reason);
+  const cause = context.record('resource-host-ended', node.id, values, reason);
   const failure = {
     detectedBy: 'time-out',
     why: 'The resource did not respond to its health check.',
-    because: [since],
+    because: [cause],
   } as const;
-  if (isAlone) return checkedResource && failResource(checkedResource, failure);
-  world.separate = [...world.separate, part];
+  if (hasOwnProcess) return checkedResource && failResource(checkedResource, failure);
+  world.separatelyHostedResources = [...world.separatelyHostedResources, part];
   node.hostStartsAt = context.at + parameters.resourceHostRestart;
   for (const group of plan.allGroups) {
     if (groupContextInRunningPartition(context, group).owner !== node) continue;
     const groupContext = getGroupContext(context, group, node.partition);
-    for (const groupResource of group.steps.toReversed()) {
+    for (const groupResource of group.startOrder.toReversed()) {
       const resourceContext = resourceContextOf(groupContext, groupResource);
       // The quorum disk stays reserved and therefore online (assumption).
       if (isResourceDown(resourceContext.resourceState) || isQuorumDisk(plan, groupResource.disk))
@@ -245,14 +250,14 @@ export function terminateResourceHost(context: RunContext, node: Node): void {
         failResource(resourceContext, failure);
         continue;
       }
-      if (world.separate.includes(groupResource.id)) continue;
+      if (world.separatelyHostedResources.includes(groupResource.id)) continue;
       recordAbruptResourceStop(
         resourceContext,
-        since,
+        cause,
         'The resource stopped because its host process was terminated.',
         'end-with-host',
       );
-      stopResourceAbruptly(resourceContext, since);
+      stopResourceAbruptly(resourceContext, cause);
     }
     scheduleGroupReconcile(groupContext);
   }

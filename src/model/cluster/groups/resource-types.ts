@@ -50,15 +50,15 @@ const physicalDisk: ResourceBehaviour = {
   onlineDuration: ({ diskOnlineDuration }) => diskOnlineDuration,
   offlineDuration: ({ diskOfflineDuration }) => diskOfflineDuration,
   failedAttemptDuration: ({ failedDiskAttemptDuration }) => failedDiskAttemptDuration,
-  prepare: (context, resource, node, since) =>
-    startChkdskIfNeeded(context, diskOf(context, resource), node, since),
+  prepare: (context, resource, node, cause) =>
+    startChkdskIfNeeded(context, diskOf(context, resource), node, cause),
   onPrepared: (context, resource) => finishDiskCheck(context, diskOf(context, resource)),
-  onOnline: (context, resource, node, since) =>
-    takeReservation(context, node, diskOf(context, resource), since),
-  onOffline: (context, resource, node, since) =>
-    releaseReservation(context, node, diskOf(context, resource), since),
-  onTerminated: (context, resource, node, since) =>
-    stopRenewingReservation(context, node, diskOf(context, resource), since),
+  onOnline: (context, resource, node, cause) =>
+    takeReservation(context, node, diskOf(context, resource), cause),
+  onOffline: (context, resource, node, cause) =>
+    releaseReservation(context, node, diskOf(context, resource), cause),
+  onTerminated: (context, resource, node, cause) =>
+    stopRenewingReservation(context, node, diskOf(context, resource), cause),
 };
 
 const NO_NETWORK = 'The network interface for the IP address is disconnected.';

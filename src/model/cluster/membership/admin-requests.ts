@@ -58,13 +58,13 @@ export function setNodePaused(context: RunContext, node: Node, isPaused: boolean
   if (node.paused.value === isPaused)
     return refuseAlreadyInState(context.plan, node.id, isPaused ? 'paused' : 'not paused');
   const kind = isPaused ? 'node-paused' : 'node-resumed';
-  const since = context.record(
+  const cause = context.record(
     kind,
     node.id,
     { node: node.id },
     eventReasonForUserAction(node.paused, node.service),
   );
-  node.paused = { value: isPaused, since };
+  node.paused = { value: isPaused, cause };
   // The resumed node may be the only eligible owner of a group that is waiting.
   if (!isPaused) takeOverGroups(context, node);
   return null;
@@ -90,13 +90,13 @@ export function requestClusterServiceStart(context: RunContext, node: Node): Ref
       'kept-out',
       `${node.id} cannot join while ${blockingNode.id} is running with forced quorum. First restart the cluster service on ${blockingNode.id} without forcing quorum.`,
     );
-  const since = context.record(
+  const cause = context.record(
     'cluster-service-start-requested',
     node.id,
     { node: node.id },
     eventReasonForUserAction(node.service, system),
   );
-  node.startsItself = { value: true, since };
+  node.autoRestart = { value: true, cause };
   node.isDisabled = false;
   node.restartBase = context.at;
   return null;
@@ -124,15 +124,15 @@ export function requestClusterServiceStop(
   const hosts = ownedGroupIds(context, node);
   const values = { node: node.id, hosts, ...(disable && { disable }) };
   // A service that is still starting has tried to find a cluster, so that attempt is a cause too.
-  const lastFailedJoin = isStarting ? [node.foundNone] : [];
-  const since = context.record(
+  const lastFailedJoin = isStarting ? [node.joinFailureEventId] : [];
+  const cause = context.record(
     'cluster-service-stopping',
     node.id,
     values,
     eventReasonForUserAction(node.service, ...lastFailedJoin),
   );
   node.isDisabled = disable;
-  beginLeavingCluster(context, node, 'stop', since);
+  beginLeavingCluster(context, node, 'stop', cause);
   return null;
 }
 
@@ -140,13 +140,13 @@ export function requestClusterServiceStop(
 export function hangClusterService(context: RunContext, node: Node): Refusal | null {
   const refusal = memberRefusal(node);
   if (refusal) return refusal;
-  const since = context.record(
+  const cause = context.record(
     'cluster-service-hung',
     node.id,
     { node: node.id },
     eventReasonForUserAction(node.service),
   );
-  freezeClusterService(context, node, since);
+  freezeClusterService(context, node, cause);
   return null;
 }
 
@@ -167,17 +167,17 @@ export function shutDown(context: RunContext, node: Node, restart: boolean): Ref
   };
   const why = describeUnnotifiedPeers(context, node);
   const reason = { ...eventReasonForUserAction(system, service), why };
-  const since = context.record('node-shutting-down', node.id, values, reason);
-  node.system = { value: 'shutting-down', since };
+  const cause = context.record('node-shutting-down', node.id, values, reason);
+  node.system = { value: 'shutting-down', cause };
   // With this flag, the node powers on again as soon as it has shut down.
   node.waitsForPower = restart;
   if (service.value === 'running' && parameters.shutdownIsAnnounced === 1) {
-    beginLeavingCluster(context, node, restart ? 'restart' : 'shut-down', since);
+    beginLeavingCluster(context, node, restart ? 'restart' : 'shut-down', cause);
     return null;
   }
-  if (!context.plan.quorum) cleanUpStoppedService(context, node, since);
+  if (!context.plan.quorum) cleanUpStoppedService(context, node, cause);
   else if (service.value !== 'stopped')
-    stopClusterService(context, node, 'node-shut-down', [since]);
+    stopClusterService(context, node, 'node-shut-down', [cause]);
   context.schedule(context.at + parameters.shutdownDuration, 'shut-down-ends', node);
   return null;
 }

@@ -43,10 +43,10 @@ export function beginLeavingCluster(
   context: RunContext,
   node: Node,
   afterwards: ActionAfterLeavingCluster,
-  since: EventId,
+  cause: EventId,
 ): void {
-  if (!isServiceResponsive(node)) return stopAfterLeaving(context, node, afterwards, since);
-  node.leaving = { value: afterwards, since };
+  if (!isServiceResponsive(node)) return stopAfterLeaving(context, node, afterwards, cause);
+  node.leaving = { value: afterwards, cause };
   if (afterwards !== 'stop')
     context.schedule(
       context.at + context.parameters.shutdownAllowance,
@@ -54,7 +54,7 @@ export function beginLeavingCluster(
       node,
     );
   for (const group of context.plan.allGroups)
-    context.schedule(context.at, 'group-decides', group, node.partition);
+    context.schedule(context.at, 'group-reconcile', group, node.partition);
 }
 
 /**
@@ -66,18 +66,18 @@ function nextOwnerOf(groupContext: GroupContext): GroupOwnerSelection {
   return !groupContext.context.plan.quorum ||
     movingTo.value !== null ||
     desiredState.value === 'failed'
-    ? { value: null, since: [] }
+    ? { value: null, causes: [] }
     : chooseNextGroupOwner(groupContext, 'resource-failed');
 }
 
 /** Starts moving a group off a leaving node, if another node can host it. */
 export function moveGroupOffLeavingNode(groupContext: GroupContext): void {
   const { owner, desiredState } = groupContext.state;
-  const { leaving, agreement } = groupContext.owner;
+  const { leaving, membershipStage } = groupContext.owner;
   const target = nextOwnerOf(groupContext);
   // Ownership cannot change until the nodes have agreed on the membership.
-  if (target.value === null || agreement.value !== 'settled') return;
-  const because = causeIdsOf(leaving, agreement, owner, desiredState, target);
+  if (target.value === null || membershipStage.value !== 'settled') return;
+  const because = causeIdsOf(leaving, membershipStage, owner, desiredState, target.causes);
   beginGroupMove(groupContext, 'move-started', target.value, { because, rule: 'leave' });
 }
 
@@ -129,18 +129,18 @@ function departureCauses(context: RunContext, node: Node): readonly EventId[] {
   return context.plan.allGroups.flatMap((group) => {
     const groupContext = getGroupContext(context, group, node.partition);
     const { owner, movingTo } = groupContext.state;
-    if (owner.value !== node.id) return [owner.since];
+    if (owner.value !== node.id) return [owner.cause];
     const targetCauses =
       movingTo.value === null
-        ? nextOwnerOf(groupContext).since
+        ? nextOwnerOf(groupContext).causes
         : canReachClusterService(context, node, getById(context.world.nodes, movingTo.value)).since;
     const states = group.resources.map((resource) =>
       getResourceState(groupContext.partitionState, resource),
     );
     return [
-      owner.since,
+      owner.cause,
       ...targetCauses,
-      ...states.flatMap((state) => [state.state.since, state.health.since]),
+      ...states.flatMap((state) => [state.state.cause, state.health.cause]),
     ];
   });
 }
@@ -173,7 +173,7 @@ function announceDeparture(context: RunContext, node: Node): void {
       context,
       node,
       node.leaving.value as ActionAfterLeavingCluster,
-      node.leaving.since,
+      node.leaving.cause,
     );
   recalculateVotes(context, node, node);
   const because = causeIdsOf(node.leaving, departureCauses(context, node));
@@ -181,41 +181,41 @@ function announceDeparture(context: RunContext, node: Node): void {
   const peers = otherNodesOf(context, node).filter((peer) => canNotify(context, node, peer));
   const values = { node: node.id, told: peers.map(({ id }) => id).join(' ') };
   const why = describeUnnotifiedPeers(context, node);
-  const since = context.record('node-left', node.id, values, { because, rule: 'leave', why });
+  const cause = context.record('node-left', node.id, values, { because, rule: 'leave', why });
   for (const peer of peers) {
-    setPeerState(peer, node, 'down', since);
+    setPeerState(peer, node, 'down', cause);
     stopHeartbeatMonitoring(context, peer, node);
   }
   const hasQuorum = hasQuorumVotes(context, [node, ...peers]);
-  transferShareWitness(context, node, peers, since);
-  stopAfterLeaving(context, node, afterwards, since, 'farewell');
+  transferShareWitness(context, node, peers, cause);
+  stopAfterLeaving(context, node, afterwards, cause, 'farewell');
   if (peers.length === 0) return;
   // A departure changes the cluster configuration only if the other nodes still have quorum.
-  if (hasQuorum) markNonMembersOutdated(context, peers, since);
+  if (hasQuorum) markNonMembersOutdated(context, peers, cause);
   for (const peer of peers)
-    if (isLedBy(peer, node)) beginRegroup(context, peer, { because: [since], rule: 'regroup' });
-  getQuorumStrategy(context).memberLeft(context, node, since);
+    if (isLedBy(peer, node)) beginRegroup(context, peer, { because: [cause], rule: 'regroup' });
+  getQuorumStrategy(context).memberLeft(context, node, cause);
 }
 
-function isLedBy({ agreement, leader }: Node, { id }: Node): boolean {
-  return agreement.value !== 'settled' && leader === id;
+function isLedBy({ membershipStage, leader }: Node, { id }: Node): boolean {
+  return membershipStage.value !== 'settled' && leader === id;
 }
 
 function stopAfterLeaving(
   context: RunContext,
   node: Node,
   afterwards: ActionAfterLeavingCluster,
-  since: EventId,
+  cause: EventId,
   stopTrigger?: ServiceStopTrigger,
 ): void {
-  if (!context.plan.quorum) cleanUpStoppedService(context, node, since);
+  if (!context.plan.quorum) cleanUpStoppedService(context, node, cause);
   else if (node.service.value !== 'stopped')
     stopClusterService(
       context,
       node,
       afterwards === 'stop' ? 'stopped-by-administrator' : 'node-shut-down',
-      [since],
+      [cause],
       stopTrigger,
     );
-  finishServiceStopOrNodeShutdown(context, node, afterwards, since);
+  finishServiceStopOrNodeShutdown(context, node, afterwards, cause);
 }

@@ -36,11 +36,11 @@ interface PeerContext {
 }
 
 const observerIsActive: Conditions<PeerContext> = {
-  'the observer acts': ({ node }) => checkServiceResponsive(node),
+  'the node’s cluster service is responsive': ({ node }) => checkServiceResponsive(node),
 };
 
 const peerIsMember: Conditions<PeerContext> = {
-  'it is a member': ({ node, peer }) => checkStateHasValue(peerStateOf(node, peer), 'up'),
+  'the peer is a member': ({ node, peer }) => checkStateHasValue(peerStateOf(node, peer), 'up'),
 };
 
 /**
@@ -53,7 +53,7 @@ const declareDownRule: Rule<PeerContext> = {
   conditions: {
     ...observerIsActive,
     ...peerIsMember,
-    'it is silent everywhere': ({ context, node, peer }) =>
+    'the heartbeat threshold is reached on every network': ({ context, node, peer }) =>
       checkConditionForEveryItem(heartbeatLinksBetweenNodes(context, node, peer), (link) =>
         heartbeatThresholdReached(context, link),
       ),
@@ -78,7 +78,7 @@ const regroupIfExcludedRule: Rule<PeerContext> = {
         .map((link) => heartbeatLinkStateOf(context, link))
         .find(({ flowing }) => flowing.value);
       return activeLink
-        ? conditionResultFromEvent(true, activeLink.level.since)
+        ? conditionResultFromEvent(true, activeLink.level.cause)
         : CONDITION_NOT_MET;
     },
   },
@@ -89,14 +89,16 @@ const repeatRegroupRule: Rule<PeerContext> = {
   name: 'regroup',
   conditions: {
     ...observerIsActive,
-    'it is settled': ({ node }) => checkStateHasValue(node.agreement, 'settled'),
-    'it is declared down': ({ node, peer }) => checkStateHasValue(peerStateOf(node, peer), 'down'),
+    'the node’s membership is stable': ({ node }) =>
+      checkStateHasValue(node.membershipStage, 'settled'),
+    'the peer is declared down': ({ node, peer }) =>
+      checkStateHasValue(peerStateOf(node, peer), 'down'),
   },
 };
 
 /** Declares peers down at the missed heartbeat threshold, and starts a regroup if needed. */
 export function declareUnreachablePeersDown(context: RunContext, node: Node): void {
-  for (const pair of context.plan.pairsOf[node.number] as readonly HeartbeatPair[]) {
+  for (const pair of context.plan.pairsByReceiver[node.index] as readonly HeartbeatPair[]) {
     const peer = heartbeatSenderOf(context, pair);
     if (peerStateOf(node, peer).value === 'down') continue;
     // For speed, evaluate the rule only for peers that have reached the heartbeat threshold.
@@ -106,7 +108,7 @@ export function declareUnreachablePeersDown(context: RunContext, node: Node): vo
     if (verdict && verdict.holds) declareDown(context, node, peer, verdict.because);
     else regroupIfExcluded(context, node, peer);
   }
-  for (const missingId of node.missing) {
+  for (const missingId of node.peersAwaitingRemoval) {
     const peer = getById(context.world.nodes, missingId);
     const verdict = evaluateRule(repeatRegroupRule, { context, node, peer });
     if (verdict.holds) beginRegroup(context, node, eventReasonFromRule(repeatRegroupRule, verdict));
@@ -119,7 +121,7 @@ export function declareUnreachablePeersDown(context: RunContext, node: Node): vo
  * the leader is reachable only through other nodes.
  */
 function canStartRegroup(context: RunContext, node: Node, lostPeer: Node): boolean {
-  if (node.agreement.value === 'settled') return true;
+  if (node.membershipStage.value === 'settled') return true;
   const leader = getById(context.world.nodes, node.leader);
   const hasLeader =
     leader !== lostPeer && (leader === node || peerStateOf(node, leader).value === 'up');
@@ -147,23 +149,23 @@ function declareDown(
   const values = { by: node.id, node: peer.id, missed, silentMs };
   const causeIds = causeIdsOf(because, threshold, heartbeatPeriodFor(context, link));
   const reason = { because: causeIds, rule: declareDownRule.name };
-  const since = context.record('node-declared-down', peer.id, values, reason);
-  markPeerMissing(context, node, peer, since);
+  const cause = context.record('node-declared-down', peer.id, values, reason);
+  markPeerMissing(context, node, peer, cause);
   if (canStartRegroup(context, node, peer))
-    beginRegroup(context, node, { because: [since], rule: 'regroup' });
+    beginRegroup(context, node, { because: [cause], rule: 'regroup' });
 }
 
 function regroupIfExcluded(context: RunContext, node: Node, peer: Node): void {
   if (peerStateOf(peer, node).value === 'up' || !canStartRegroup(context, node, peer)) return;
   const verdict = evaluateRule(regroupIfExcludedRule, { context, node, peer });
   if (!verdict.holds) return;
-  const since = beginRegroup(context, node, eventReasonFromRule(regroupIfExcludedRule, verdict));
-  markPeerMissing(context, node, peer, since);
+  const cause = beginRegroup(context, node, eventReasonFromRule(regroupIfExcludedRule, verdict));
+  markPeerMissing(context, node, peer, cause);
 }
 
 /** Marks a peer as down. Only this node knows that until a regroup confirms it. */
-function markPeerMissing(context: RunContext, node: Node, peer: Node, since: EventId): void {
-  setPeerState(node, peer, 'down', since);
-  node.missing = [...node.missing, peer.id];
+function markPeerMissing(context: RunContext, node: Node, peer: Node, cause: EventId): void {
+  setPeerState(node, peer, 'down', cause);
+  node.peersAwaitingRemoval = [...node.peersAwaitingRemoval, peer.id];
   stopHeartbeatMonitoring(context, node, peer);
 }

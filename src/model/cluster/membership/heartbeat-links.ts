@@ -34,9 +34,9 @@ export function heartbeatLinksBetweenNodes(
   node: Node,
   peer: Node,
 ): readonly HeartbeatLink[] {
-  const pairs = plan.pairsOf[node.number] as readonly HeartbeatPair[];
+  const pairs = plan.pairsByReceiver[node.index] as readonly HeartbeatPair[];
   // A node has no link to itself, so subtract 1 for peers with a higher node number.
-  const index = peer.number < node.number ? peer.number : peer.number - 1;
+  const index = peer.index < node.index ? peer.index : peer.index - 1;
   return (pairs[index] as HeartbeatPair).heartbeatLinks;
 }
 
@@ -67,7 +67,7 @@ export function haveAllLinksTimedOut(
 
 export function heartbeatLinkStateOf(
   { world }: RunContext,
-  { number }: HeartbeatLink,
+  { index }: HeartbeatLink,
 ): HeartbeatLinkState {
-  return world.heartbeatLinks[number] as HeartbeatLinkState;
+  return world.heartbeatLinks[index] as HeartbeatLinkState;
 }

@@ -1,5 +1,9 @@
 import { canReachOnNetwork } from '../../hardware/reachability.ts';
-import { INITIAL_EVENT_ID, type ValueWithCause } from '../../core/kernel/value-with-cause.ts';
+import {
+  INITIAL_EVENT_ID,
+  type ValueWithCause,
+  type EventId,
+} from '../../core/kernel/value-with-cause.ts';
 import {
   firstTickAtOrAfter,
   lastTickBeforeTime,
@@ -59,8 +63,10 @@ export function intervalsUntilHeartbeatMiss({ scenario }: Plan, count: number): 
 }
 
 function heartbeatScheduleFor(context: RunContext, link: HeartbeatLink): PeriodicSchedule {
-  const { heartbeatBases, acrossBases } = heartbeatSenderOf(context, link);
-  const base = (link.acrossSubnets ? acrossBases : heartbeatBases)[link.networkNumber] as number;
+  const { heartbeatBases, crossSubnetHeartbeatBases } = heartbeatSenderOf(context, link);
+  const base = (link.acrossSubnets ? crossSubnetHeartbeatBases : heartbeatBases)[
+    link.networkIndex
+  ] as number;
   return { base, period: heartbeatPeriodFor(context, link).value };
 }
 
@@ -92,11 +98,11 @@ function sendsHeartbeatsTo(
   if (!sending.holds || context.parameters.countedOutIsAvoided === 0) return sending;
   const receiver = heartbeatReceiverOf(context, pair);
   const peerState = peerStateOf(heartbeatSenderOf(context, pair), receiver);
-  const { value, since } = receiver.system;
-  const hasResumed = value === 'up' && since > peerState.since;
+  const { value, cause } = receiver.system;
+  const hasResumed = value === 'up' && cause > peerState.cause;
   return every(
     sending,
-    hasResumed ? conditionResultFromEvent(true, since) : checkStateHasValue(peerState, 'up'),
+    hasResumed ? conditionResultFromEvent(true, cause) : checkStateHasValue(peerState, 'up'),
   );
 }
 
@@ -143,7 +149,7 @@ function recheckPair(context: RunContext, pair: HeartbeatPair): void {
       expectHeartbeat(context, link);
   }
   if (haveAllLinksTimedOut(context, pair.heartbeatLinks))
-    context.schedule(context.at, 'node-decides', heartbeatReceiverOf(context, pair));
+    context.schedule(context.at, 'peer-failure-check', heartbeatReceiverOf(context, pair));
 }
 
 function startMissingHeartbeats(
@@ -154,8 +160,8 @@ function startMissingHeartbeats(
   expectNoHeartbeat(context, link);
   if (!heartbeatLinkStateOf(context, link).flowing.value) return;
   const linkState = heartbeatLinkStateOf(context, link);
-  linkState.flowing = { value: false, since: arriving.since[0] ?? INITIAL_EVENT_ID };
-  linkState.brokenBy = arriving.since;
+  linkState.flowing = { value: false, cause: arriving.since[0] ?? INITIAL_EVENT_ID };
+  linkState.interruptionCauses = arriving.since;
   linkState.lastHeard = lastArrival(context, link);
   scheduleMissedHeartbeatCheck(context, link, 1);
 }
@@ -179,13 +185,13 @@ function expectHeartbeat(context: RunContext, link: HeartbeatLink): void {
   if (heartbeatLinkStateOf(context, link).expectedAt >= context.at) return;
   const at = nextHeartbeatArrival(context, link);
   heartbeatLinkStateOf(context, link).expectedAt = at;
-  context.schedule(at, 'heartbeat-arrives', link.senderInterface, link.number);
+  context.schedule(at, 'heartbeat-arrives', link.senderInterface, link.index);
 }
 
 function expectNoHeartbeat(context: RunContext, link: HeartbeatLink): void {
   const { expectedAt } = heartbeatLinkStateOf(context, link);
   if (expectedAt >= context.at)
-    context.cancel('heartbeat-arrives', link.senderInterface, link.number);
+    context.cancel('heartbeat-arrives', link.senderInterface, link.index);
   if (expectedAt >= 0) heartbeatLinkStateOf(context, link).expectedAt = -1;
 }
 
@@ -203,7 +209,7 @@ function scheduleMissedHeartbeatCheck(
     Math.max(at, context.at),
     'heartbeats-missing',
     link.senderInterface,
-    link.number,
+    link.index,
   );
 }
 
@@ -212,14 +218,14 @@ export function startHeartbeatMonitoring(
   context: RunContext,
   node: Node,
   peer: Node,
-  since: number,
+  cause: EventId,
 ): void {
-  const flowing = { value: true, since };
-  const level = { value: 'heard', since } as const;
-  for (const { number } of heartbeatLinksBetweenNodes(context, node, peer))
-    context.world.heartbeatLinks[number] = {
+  const flowing = { value: true, cause };
+  const level = { value: 'heard', cause } as const;
+  for (const { index } of heartbeatLinksBetweenNodes(context, node, peer))
+    context.world.heartbeatLinks[index] = {
       flowing,
-      brokenBy: [],
+      interruptionCauses: [],
       lastHeard: context.at,
       level,
       expectedAt: -1,
@@ -231,7 +237,7 @@ export function stopHeartbeatMonitoring(context: RunContext, node: Node, peer: N
   for (const link of heartbeatLinksBetweenNodes(context, node, peer)) {
     const linkState = heartbeatLinkStateOf(context, link);
     if (!linkState.flowing.value && linkState.level.value !== 'silent')
-      context.cancel('heartbeats-missing', link.senderInterface, link.number);
+      context.cancel('heartbeats-missing', link.senderInterface, link.index);
     expectNoHeartbeat(context, link);
   }
 }
@@ -241,15 +247,15 @@ export function stopAllHeartbeatMonitoring(context: RunContext, node: Node): voi
 }
 
 /** Restarts the heartbeat timeouts after a hang. Heartbeats sent during the hang are lost. */
-export function restartHeartbeatMonitoring(context: RunContext, node: Node, since: number): void {
-  const pairs = context.plan.pairsOf[node.number] as readonly HeartbeatPair[];
+export function restartHeartbeatMonitoring(context: RunContext, node: Node, cause: EventId): void {
+  const pairs = context.plan.pairsByReceiver[node.index] as readonly HeartbeatPair[];
   for (const link of pairs.flatMap(({ heartbeatLinks }) => heartbeatLinks)) {
     const linkState = heartbeatLinkStateOf(context, link);
     linkState.lastHeard = context.at;
-    linkState.flowing = { value: false, since };
+    linkState.flowing = { value: false, cause };
     linkState.expectedAt = -1;
     const arriving = areHeartbeatsArriving(context, link);
-    linkState.brokenBy = arriving.holds ? [since] : [since, ...arriving.since];
+    linkState.interruptionCauses = arriving.holds ? [cause] : [cause, ...arriving.since];
     if (!isMonitoringHeartbeats(context, link)) continue;
     if (arriving.holds) expectHeartbeat(context, link);
     // A link that failed before the hang may still be down, so keep counting its misses.
@@ -280,19 +286,20 @@ export function handleHeartbeatResumed(context: RunContext, _sender: number, ind
   if (!arriving.holds || (isLinkHealthy && !hasSenderExcludedReceiver(context, link))) return;
   context.cancel('heartbeats-missing', senderInterface, index);
   const wasLost = linkState.level.value === 'lost' || linkState.level.value === 'silent';
-  const since = wasLost
+  const cause = wasLost
     ? context.record(
         'contact-restored',
         senderInterface.id,
         { by: link.node, node: link.peer, network: link.network },
         { because: causeIdsOf(arriving, linkState.level), rule: 'hear-again' },
       )
-    : peerStateOf(node, peer).since;
+    : peerStateOf(node, peer).cause;
   // Interface states are not updated while all links to a peer are down, so update them now.
   if (wasLost) scheduleInterfaceUpdate(context, heartbeatLinksBetweenNodes(context, node, peer));
-  linkState.flowing = { value: true, since };
-  linkState.level = { value: 'heard', since };
-  if (hasSenderExcludedReceiver(context, link)) context.schedule(context.at, 'node-decides', node);
+  linkState.flowing = { value: true, cause };
+  linkState.level = { value: 'heard', cause };
+  if (hasSenderExcludedReceiver(context, link))
+    context.schedule(context.at, 'peer-failure-check', node);
 }
 
 /** Handles a link's first missed heartbeat, its loss of contact, or reaching the threshold. */
@@ -311,7 +318,7 @@ export function handleMissedHeartbeats(context: RunContext, _sender: number, ind
   const missed = periods - intervalsUntilHeartbeatMiss(context.plan, 0);
   if (missed < 1) return;
   if (missed >= threshold) {
-    linkState.level = { value: 'silent', since: linkState.level.since };
+    linkState.level = { value: 'silent', cause: linkState.level.cause };
     const node = heartbeatReceiverOf(context, link);
     // A peer is declared down only if its heartbeats are missing on every network.
     if (
@@ -320,7 +327,7 @@ export function handleMissedHeartbeats(context: RunContext, _sender: number, ind
         heartbeatLinksBetweenNodes(context, node, heartbeatSenderOf(context, link)),
       )
     )
-      context.schedule(context.at, 'node-decides', node);
+      context.schedule(context.at, 'peer-failure-check', node);
     return;
   }
   // The threshold may have been raised since this task was scheduled.
@@ -331,7 +338,7 @@ export function handleMissedHeartbeats(context: RunContext, _sender: number, ind
   const values = { by: link.node, node: link.peer, network: link.network };
   const node = heartbeatReceiverOf(context, link);
   const because = causeIdsOf(
-    linkState.brokenBy,
+    linkState.interruptionCauses,
     linkState.level,
     node.service,
     peerStateOf(node, heartbeatSenderOf(context, link)),
@@ -339,19 +346,19 @@ export function handleMissedHeartbeats(context: RunContext, _sender: number, ind
   );
   if (missed < contactLostThreshold) {
     const reason = { because, rule: 'miss-a-heartbeat' };
-    const since = context.record('heartbeat-missed', senderInterface, values, reason);
-    linkState.level = { value: 'missed', since };
+    const cause = context.record('heartbeat-missed', senderInterface, values, reason);
+    linkState.level = { value: 'missed', cause };
     scheduleMissedHeartbeatCheck(context, link, contactLostThreshold);
   } else {
     const silentMs = context.at - linkState.lastHeard;
     const reason = { because, rule: 'lose-contact' };
-    const since = context.record(
+    const cause = context.record(
       'contact-lost',
       senderInterface,
       { ...values, missed, silentMs },
       reason,
     );
-    linkState.level = { value: 'lost', since };
+    linkState.level = { value: 'lost', cause };
     scheduleMissedHeartbeatCheck(context, link, threshold);
     scheduleInterfaceUpdate(context, [link]);
   }
@@ -383,9 +390,9 @@ export function applyHeartbeatSettings(
       node.heartbeatBases,
       previousIntervals.sameSubnet,
     );
-    node.acrossBases = advanceHeartbeatBases(
+    node.crossSubnetHeartbeatBases = advanceHeartbeatBases(
       context,
-      node.acrossBases,
+      node.crossSubnetHeartbeatBases,
       previousIntervals.crossSubnet,
     );
   }
@@ -425,6 +432,6 @@ function rescheduleMissedHeartbeatCheck(
     Math.max(nextMissAt, dueAt),
     'heartbeats-missing',
     link.senderInterface,
-    link.number,
+    link.index,
   );
 }

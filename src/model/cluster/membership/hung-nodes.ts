@@ -17,9 +17,9 @@ import { restartHeartbeatMonitoring, stopAllHeartbeatMonitoring } from './heartb
 import { cleanUpStoppedService, stopClusterService } from './stop-service.ts';
 
 /** True if the node's cluster service is joining, or leading a regroup or quorum decision. */
-function isRunningMembershipStep({ service, agreement, leader, id }: Node): boolean {
+function isRunningMembershipStep({ service, membershipStage, leader, id }: Node): boolean {
   if (service.value === 'hung') return false;
-  return service.value === 'joining' || (agreement.value !== 'settled' && leader === id);
+  return service.value === 'joining' || (membershipStage.value !== 'settled' && leader === id);
 }
 
 function pendingResourcesOn(context: RunContext, node: Node): readonly ResolvedResource[] {
@@ -32,7 +32,7 @@ function pendingResourcesOn(context: RunContext, node: Node): readonly ResolvedR
 
 /** Suspends the scheduled work of a node that has hung. */
 export function suspendHungNodeTasks(context: RunContext, node: Node): void {
-  if (isRunningMembershipStep(node)) context.cancel(node.step, node);
+  if (isRunningMembershipStep(node)) context.cancel(node.stageTask, node);
   const { partition } = node;
   for (const resource of pendingResourcesOn(context, node))
     context.cancel('resource-step-ends', resource, partition);
@@ -45,12 +45,12 @@ export function suspendHungNodeTasks(context: RunContext, node: Node): void {
 }
 
 /** Resumes a hung node: postpones its tasks by the hang's length and resets heartbeat timeouts. */
-export function resumeHungNodeTasks(context: RunContext, node: Node, since: EventId): void {
+export function resumeHungNodeTasks(context: RunContext, node: Node, cause: EventId): void {
   const { world, plan } = context;
   const hungMs = context.at - node.hungAt;
   if (isRunningMembershipStep(node)) {
-    node.stepEndsAt += hungMs;
-    context.schedule(node.stepEndsAt, node.step, node);
+    node.stageEndsAt += hungMs;
+    context.schedule(node.stageEndsAt, node.stageTask, node);
   }
   const view = partitionOf(world, node.partition);
   for (const resource of pendingResourcesOn(context, node)) {
@@ -59,8 +59,8 @@ export function resumeHungNodeTasks(context: RunContext, node: Node, since: Even
     context.schedule(state.dueAt, 'resource-step-ends', resource, node.partition);
   }
   for (const group of plan.allGroups)
-    context.schedule(context.at, 'group-decides', group, node.partition);
-  restartHeartbeatMonitoring(context, node, since);
+    context.schedule(context.at, 'group-reconcile', group, node.partition);
+  restartHeartbeatMonitoring(context, node, cause);
   runOverdueRenewals(context, node);
   const { clusterServiceHangTimeout, shutdownAllowance } = context.parameters;
   if (plan.quorum) getQuorumStrategy(context).memberResumed(context, node);
@@ -86,7 +86,7 @@ function runOverdueRenewals(context: RunContext, node: Node): void {
         context.at;
       if (isOverdue) disk.renewalBase = context.at;
     } else if (resource && nodeReportsResourceOnline(world, node, resource))
-      context.schedule(context.at, 'lost-disk-renewal-due', disk, node.number);
+      context.schedule(context.at, 'lost-disk-renewal-due', disk, node.index);
   }
 }
 
@@ -98,15 +98,15 @@ export function handleWatchdogTimeout(context: RunContext, node: Node): void {
   const { service, system } = node;
   if (service.value !== 'hung') return;
   if (isWindows2008OrLater(context.plan.scenario.profile))
-    cleanUpStoppedService(context, node, crashNode(context, node, [service.since, system.since]));
-  else stopClusterService(context, node, 'hung', [service.since, system.since]);
+    cleanUpStoppedService(context, node, crashNode(context, node, [service.cause, system.cause]));
+  else stopClusterService(context, node, 'hung', [service.cause, system.cause]);
 }
 
 /** Hangs the cluster service, but not the operating system, and starts the watchdog timer. */
-export function freezeClusterService(context: RunContext, node: Node, since: EventId): void {
-  if (isRunningMembershipStep(node)) context.cancel(node.step, node);
+export function freezeClusterService(context: RunContext, node: Node, cause: EventId): void {
+  if (isRunningMembershipStep(node)) context.cancel(node.stageTask, node);
   stopAllHeartbeatMonitoring(context, node);
-  node.service = { value: 'hung', since };
+  node.service = { value: 'hung', cause };
   context.schedule(
     context.at + context.parameters.clusterServiceHangTimeout,
     'watchdog-ends',

@@ -45,13 +45,13 @@ export function isStartBlockedByNetworkLoss(context: RunContext, node: Node): bo
 }
 
 /** Returns how long a node takes to detect that it has lost every network (assumption). */
-function disconnectionTimeout(context: RunContext): { value: number; since: readonly number[] } {
+function disconnectionTimeout(context: RunContext): { value: number; causes: readonly number[] } {
   const { missedHeartbeatsUntilContactLost, regroupDuration } = context.parameters;
   const delay = sameSubnetDelay(context);
   const threshold = sameSubnetThreshold(context);
   const missed = Math.min(missedHeartbeatsUntilContactLost, threshold.value);
   const value = intervalsUntilHeartbeatMiss(context.plan, missed) * delay.value + regroupDuration;
-  return { value, since: [delay.since, threshold.since] };
+  return { value, causes: [delay.cause, threshold.cause] };
 }
 
 /** Starts or cancels the timeout of each node that has lost all networks. */
@@ -59,11 +59,11 @@ export function recheckLostNetworks(context: RunContext): void {
   if (!stopsWhenDisconnected(context)) return;
   for (const node of context.world.nodes) {
     if (node.service.value === 'running' && hasLostAllNetworks(context, node).holds) {
-      node.cutOffAt ??= context.at;
-      const at = Math.max(context.at, node.cutOffAt + disconnectionTimeout(context).value);
+      node.isolatedAt ??= context.at;
+      const at = Math.max(context.at, node.isolatedAt + disconnectionTimeout(context).value);
       if (isServiceResponsive(node)) context.schedule(at, 'wait-for-networks-ends', node);
-    } else if (node.cutOffAt !== null) {
-      node.cutOffAt = null;
+    } else if (node.isolatedAt !== null) {
+      node.isolatedAt = null;
       context.cancel('wait-for-networks-ends', node);
     }
   }
@@ -73,10 +73,10 @@ export function recheckLostNetworks(context: RunContext): void {
 export function stopDisconnectedNode(context: RunContext, node: Node): void {
   const lost = hasLostAllNetworks(context, node);
   if (!isServiceResponsive(node) || !lost.holds) return;
-  const { since } = node.system;
+  const { cause } = node.system;
   stopClusterService(context, node, 'no-connectivity', [
     ...lost.since,
-    ...disconnectionTimeout(context).since,
-    since,
+    ...disconnectionTimeout(context).causes,
+    cause,
   ]);
 }

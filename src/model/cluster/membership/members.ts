@@ -1,4 +1,4 @@
-import type { ValueWithCause } from '../../core/kernel/value-with-cause.ts';
+import type { ValueWithCause, EventId } from '../../core/kernel/value-with-cause.ts';
 import {
   every,
   checkStateHasValue,
@@ -23,18 +23,18 @@ export function checkServiceResponsive({ service, system }: Node): ConditionResu
 }
 
 /** Returns whether the first node considers the second to be up or down. */
-export function peerStateOf({ peers }: Node, { number }: Node): ValueWithCause<'up' | 'down'> {
-  return peers[number] as ValueWithCause<'up' | 'down'>;
+export function peerStateOf({ peers }: Node, { index }: Node): ValueWithCause<'up' | 'down'> {
+  return peers[index] as ValueWithCause<'up' | 'down'>;
 }
 
 export function setPeerState(
   node: Node,
-  { number }: Node,
+  { index }: Node,
   value: 'up' | 'down',
-  since: number,
+  cause: EventId,
 ): void {
-  node.peers = node.peers.with(number, { value, since });
-  node.peersSince = since;
+  node.peers = node.peers.with(index, { value, cause });
+  node.peersChangeEventId = cause;
 }
 
 /** Holds if the target's cluster service is responsive and reachable over a working network. */
@@ -81,12 +81,12 @@ export function isInForcedCluster({ world }: RunContext, node: Node): ConditionR
   const member = world.nodes.find(
     (candidate) => candidate.forced && peerStateOf(node, candidate).value === 'up',
   );
-  return member ? conditionResultFromEvent(true, member.service.since) : CONDITION_NOT_MET;
+  return member ? conditionResultFromEvent(true, member.service.cause) : CONDITION_NOT_MET;
 }
 
 /** Returns the IDs of the events that made this node consider each peer up or down. */
 export function membershipViewCauseIds({ peers }: Node): number[] {
-  return peers.map(({ since }) => since);
+  return peers.map(({ cause }) => cause);
 }
 
 export function seeEachOtherAsMembers(a: Node, b: Node): ConditionResult {
@@ -116,7 +116,7 @@ export function transitivelyConnectedNodes(
  */
 export function regroupParticipantsOf(context: RunContext, leader: Node): readonly Node[] {
   return transitivelyConnectedNodes(context, leader, (member, other) =>
-    other.leader === leader.id && other.agreement.value !== 'settled'
+    other.leader === leader.id && other.membershipStage.value !== 'settled'
       ? seeEachOtherAsMembers(member, other)
       : CONDITION_NOT_MET,
   );
@@ -126,11 +126,11 @@ export function regroupParticipantsOf(context: RunContext, leader: Node): readon
 export function setMembershipProtocolStage(
   members: readonly Node[],
   leader: Node,
-  stage: Node['agreement']['value'],
-  since: number,
+  stage: Node['membershipStage']['value'],
+  cause: EventId,
 ): void {
   for (const member of members) {
-    member.agreement = { value: stage, since };
+    member.membershipStage = { value: stage, cause };
     member.leader = stage === 'settled' ? member.id : leader.id;
   }
 }
@@ -142,7 +142,7 @@ export function scheduleMembershipStageEnd(
   step: keyof Tasks,
   at: number,
 ): void {
-  leader.step = step;
-  leader.stepEndsAt = at;
+  leader.stageTask = step;
+  leader.stageEndsAt = at;
   context.schedule(at, step, leader);
 }

@@ -46,18 +46,18 @@ export function scheduleInterfaceUpdate(
 ): void {
   const { world, parameters } = context;
   const at = context.at + parameters.regroupDuration;
-  for (const { number } of heartbeatLinks) world.assessedAt[number] = at;
+  for (const { index } of heartbeatLinks) world.interfaceUpdateTimes[index] = at;
   // The delay is constant, so an update that is already scheduled is always the earliest.
-  if (world.nextAssessment < 0) scheduleInterfaceUpdateTask(context, at);
+  if (world.nextInterfaceUpdateAt < 0) scheduleInterfaceUpdateTask(context, at);
 }
 
 function scheduleInterfaceUpdateTask(context: RunContext, at: Instant): void {
-  context.world.nextAssessment = at;
+  context.world.nextInterfaceUpdateAt = at;
   // Scheduling the task on the last interface makes it run after any regroups and missed heartbeats
   // that are due at the same time.
   context.schedule(
     at,
-    'networks-assessed',
+    'interface-update-due',
     (context.plan.heartbeatLinks.at(-1) as HeartbeatLink).senderInterface,
   );
 }
@@ -67,19 +67,19 @@ export function applyScheduledInterfaceUpdates(context: RunContext): void {
   const { world, plan } = context;
   let next = -1;
   for (const link of plan.heartbeatLinks) {
-    const at = world.assessedAt[link.number] as Instant;
+    const at = world.interfaceUpdateTimes[link.index] as Instant;
     if (at > context.at) next = next < 0 ? at : Math.min(next, at);
     else if (at === context.at) updateLinkInterfaceStates(context, link, INITIAL_EVENT_ID);
   }
-  if (next < 0) world.nextAssessment = next;
+  if (next < 0) world.nextInterfaceUpdateAt = next;
   else scheduleInterfaceUpdateTask(context, next);
 }
 
 function interfaceStateOf(
   { interfaces }: Node,
-  networkNumber: number,
+  networkIndex: number,
 ): ValueWithCause<InterfaceState> {
-  return interfaces[networkNumber] as ValueWithCause<InterfaceState>;
+  return interfaces[networkIndex] as ValueWithCause<InterfaceState>;
 }
 
 /**
@@ -97,7 +97,7 @@ export function updateLinkInterfaceStates(
   regroupEndEvent: EventId,
 ): void {
   const { plan, world } = context;
-  const { network, networkNumber } = link;
+  const { network, networkIndex } = link;
   const node = heartbeatReceiverOf(context, link);
   if (!isServiceResponsive(node)) return;
   const peer = heartbeatSenderOf(context, link);
@@ -109,16 +109,16 @@ export function updateLinkInterfaceStates(
     context,
     heartbeatLinks.filter((heartbeatLink) => !isContactLost(context, heartbeatLink)),
   );
-  const hasFailed = interfaceStateOf(node, networkNumber).value === 'failed';
+  const hasFailed = interfaceStateOf(node, networkIndex).value === 'failed';
   if (receiverInterfaceHealthy.holds === hasFailed)
     setInterfaceState(context, node, link, receiverInterfaceHealthy.holds ? 'up' : 'failed', [
       ...receiverInterfaceHealthy.since,
-      level.since,
-      ...interfaceCheckCauses(context, node, networkNumber),
+      level.cause,
+      ...interfaceCheckCauses(context, node, networkIndex),
     ]);
   if (!isContactLost(context, link)) {
     const isMember = peerStateOf(node, peer).value === 'up';
-    const isUp = interfaceStateOf(peer, networkNumber).value === 'up';
+    const isUp = interfaceStateOf(peer, networkIndex).value === 'up';
     const receivedByOthers =
       isMember && !isUp ? doOthersReceiveHeartbeats(context, link) : CONDITION_NOT_MET;
     if (receivedByOthers.holds)
@@ -129,7 +129,7 @@ export function updateLinkInterfaceStates(
       ]);
   } else if (
     receiverInterfaceHealthy.holds &&
-    interfaceStateOf(peer, networkNumber).value !== 'unreachable'
+    interfaceStateOf(peer, networkIndex).value !== 'unreachable'
   ) {
     if (
       regroupEndEvent !== INITIAL_EVENT_ID ||
@@ -142,14 +142,14 @@ export function updateLinkInterfaceStates(
       ]);
   }
   // The set of running nodes may have changed, which affects the state of the whole network.
-  updateNetworkState(context, link, [level.since, ...contactCauses, regroupEndEvent]);
+  updateNetworkState(context, link, [level.cause, ...contactCauses, regroupEndEvent]);
 }
 
 function heartbeatLevelCauses(
   context: RunContext,
   heartbeatLinks: readonly HeartbeatLink[],
 ): readonly EventId[] {
-  return heartbeatLinks.map((link) => heartbeatLinkStateOf(context, link).level.since);
+  return heartbeatLinks.map((link) => heartbeatLinkStateOf(context, link).level.cause);
 }
 
 /** Marks a peer's interface as unreachable, unless the peer has already marked it as failed. */
@@ -174,12 +174,14 @@ function markPeerUnreachable(
 function interfaceCheckCauses(
   context: RunContext,
   node: Node,
-  networkNumber: number,
+  networkIndex: number,
 ): readonly number[] {
   const causes = membershipViewCauseIds(node);
-  for (const { heartbeatLinks } of context.plan.pairsOf[node.number] as readonly HeartbeatPair[])
+  for (const { heartbeatLinks } of context.plan.pairsByReceiver[
+    node.index
+  ] as readonly HeartbeatPair[])
     causes.push(
-      heartbeatLinkStateOf(context, heartbeatLinks[networkNumber] as HeartbeatLink).level.since,
+      heartbeatLinkStateOf(context, heartbeatLinks[networkIndex] as HeartbeatLink).level.cause,
     );
   return causes;
 }
@@ -192,13 +194,13 @@ function isContactLost(context: RunContext, link: HeartbeatLink): boolean {
 /** Holds if all other running, connected nodes also receive the sender's heartbeats. */
 function doOthersReceiveHeartbeats(
   context: RunContext,
-  { receiver, sender, networkNumber, network }: HeartbeatLink,
+  { receiver, sender, networkIndex, network }: HeartbeatLink,
 ): ConditionResult {
   const { plan, world } = context;
   return checkConditionForEveryItem(
-    plan.pairsHearing[sender] as readonly HeartbeatPair[],
+    plan.pairsBySender[sender] as readonly HeartbeatPair[],
     (pair) => {
-      const link = pair.heartbeatLinks[networkNumber] as HeartbeatLink;
+      const link = pair.heartbeatLinks[networkIndex] as HeartbeatLink;
       if (pair.receiver === receiver || !isContactLost(context, link)) return CONDITION_MET;
       const node = heartbeatReceiverOf(context, pair);
       return not(
@@ -211,18 +213,18 @@ function doOthersReceiveHeartbeats(
 function setInterfaceState(
   context: RunContext,
   node: Node,
-  { network, networkNumber }: HeartbeatLink,
+  { network, networkIndex }: HeartbeatLink,
   state: InterfaceState,
   because: readonly EventId[],
 ): void {
-  const before = interfaceStateOf(node, networkNumber);
+  const before = interfaceStateOf(node, networkIndex);
   if (before.value === state) return;
   const reason = { because: causeIdsOf(before, because), rule: 'assess-network' };
   const values = { node: node.id, network, state };
-  const cable = networkInterfaceIdOf(context.plan, node.number, network);
-  const since = context.record('interface-state-changed', cable, values, reason);
-  node.interfaces = node.interfaces.with(networkNumber, { value: state, since });
-  updateNetworkState(context, { network, networkNumber });
+  const cable = networkInterfaceIdOf(context.plan, node.index, network);
+  const cause = context.record('interface-state-changed', cable, values, reason);
+  node.interfaces = node.interfaces.with(networkIndex, { value: state, cause });
+  updateNetworkState(context, { network, networkIndex });
 }
 
 /**
@@ -248,12 +250,12 @@ function isNetworkFullyConnected(context: RunContext, network: string): Conditio
  * A network is up if it has a working interface on a running node, down if all those interfaces
  * have failed, and partitioned if all are unreachable. Returns null if they show none of these.
  */
-function deriveNetworkState({ world }: RunContext, networkNumber: number): NetworkState | null {
+function deriveNetworkState({ world }: RunContext, networkIndex: number): NetworkState | null {
   let failed = 0;
   let unreachable = 0;
   for (const node of world.nodes) {
     if (!isServiceResponsive(node)) continue;
-    const { value } = interfaceStateOf(node, networkNumber);
+    const { value } = interfaceStateOf(node, networkIndex);
     if (value === 'up') return 'up';
     if (value === 'failed') failed += 1;
     else unreachable += 1;
@@ -265,12 +267,12 @@ function deriveNetworkState({ world }: RunContext, networkNumber: number): Netwo
 /** Updates the state of the network as a whole (events 1129 and 1130). */
 function updateNetworkState(
   context: RunContext,
-  { network, networkNumber }: Pick<HeartbeatLink, 'network' | 'networkNumber'>,
+  { network, networkIndex }: Pick<HeartbeatLink, 'network' | 'networkIndex'>,
   contactCauses: readonly EventId[] = [],
 ): void {
   const { world } = context;
-  const state = deriveNetworkState(context, networkNumber);
-  const before = world.networkStates[networkNumber] as ValueWithCause<NetworkState>;
+  const state = deriveNetworkState(context, networkIndex);
+  const before = world.networkStates[networkIndex] as ValueWithCause<NetworkState>;
   if (state === null || state === before.value) return;
   // A partitioned network is not repaired just because two nodes on one side are in contact.
   const repaired =
@@ -280,10 +282,10 @@ function updateNetworkState(
   if (!repaired.holds) return;
   const causesOf = (node: Node): readonly EventId[] =>
     isServiceResponsive(node)
-      ? [interfaceStateOf(node, networkNumber).since]
+      ? [interfaceStateOf(node, networkIndex).cause]
       : checkServiceResponsive(node).since;
   const because = causeIdsOf(before, world.nodes.flatMap(causesOf), contactCauses, repaired);
   const reason = { because, rule: 'assess-network' };
-  const since = context.record('network-state-changed', network, { network, state }, reason);
-  world.networkStates = world.networkStates.with(networkNumber, { value: state, since });
+  const cause = context.record('network-state-changed', network, { network, state }, reason);
+  world.networkStates = world.networkStates.with(networkIndex, { value: state, cause });
 }

@@ -56,11 +56,11 @@ const stopRemovedNode: NonMemberPolicy = {
   reason: 'counted-out',
   mustStop(_context, node, other) {
     const isRemovalConfirmed =
-      node.partition === other.partition && !other.missing.includes(node.id);
+      node.partition === other.partition && !other.peersAwaitingRemoval.includes(node.id);
     return isRemovalConfirmed
       ? every(
           checkStateHasValue(peerStateOf(other, node), 'down'),
-          checkStateHasValue(other.agreement, 'settled'),
+          checkStateHasValue(other.membershipStage, 'settled'),
         )
       : CONDITION_NOT_MET;
   },
@@ -97,7 +97,7 @@ export function recheckNonMembers(context: RunContext): void {
       .filter((link) => isSenderReachable(context, link).holds)
       .map((link) => nextHeartbeatArrival(context, link));
     if (arrivalTimes.length > 0)
-      context.schedule(Math.min(...arrivalTimes), 'stranger-heard', node);
+      context.schedule(Math.min(...arrivalTimes), 'non-member-detected', node);
   }
 }
 

@@ -1,6 +1,6 @@
 import { seededExponential } from '../../core/kernel/random.ts';
 import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
-import { INITIAL_EVENT_ID } from '../../core/kernel/value-with-cause.ts';
+import { INITIAL_EVENT_ID, type EventId } from '../../core/kernel/value-with-cause.ts';
 import { getOrThrow } from '../../core/kernel/lookup.ts';
 import { causeIdsOf } from '../../core/kernel/rule.ts';
 import { SITE_LINK_ID } from '../../core/scenario/site-plan.ts';
@@ -22,13 +22,13 @@ const BURST_SCOPE = { network: 0, link: 1, all: 2 } as const;
 /** Returns the share of heartbeats lost at random, which is 0 if the path is disconnected. */
 function lossRateOn({ world }: RunContext, path: string): number {
   const connection = path === SITE_LINK_ID ? world.link : world.networks[path];
-  return connection?.value === 'cut' ? 0 : (world.traffic[path]?.value.lost ?? 0) / 100;
+  return connection?.value === 'cut' ? 0 : (world.impairments[path]?.value.lost ?? 0) / 100;
 }
 
 /** Returns the mean number of heartbeats until `inARow` consecutive ones are lost. */
-function meanHeartbeatsUntilBurst(inARow: number, lossRate: number): number {
+function meanHeartbeatsUntilBurst(consecutiveMisses: number, lossRate: number): number {
   let burstProbability = 1;
-  for (let index = 0; index < inARow; index += 1) burstProbability *= lossRate;
+  for (let index = 0; index < consecutiveMisses; index += 1) burstProbability *= lossRate;
   return (1 / burstProbability - 1) / (1 - lossRate);
 }
 
@@ -47,10 +47,14 @@ function burstSettings(context: RunContext, scope: number) {
 
 function scheduleBurst(context: RunContext, path: string, scope: number, lossRate: number): void {
   const { at, plan } = context;
-  if (lossRate === 0) return context.cancel('losses-begin', getOrThrow(plan.parts, path), scope);
+  if (lossRate === 0)
+    return context.cancel('loss-burst-starts', getOrThrow(plan.parts, path), scope);
   const { period, threshold } = burstSettings(context, scope);
-  const inARow = threshold.value;
-  const meanWait = Math.max(1, meanHeartbeatsUntilBurst(inARow, lossRate) - inARow);
+  const consecutiveMisses = threshold.value;
+  const meanWait = Math.max(
+    1,
+    meanHeartbeatsUntilBurst(consecutiveMisses, lossRate) - consecutiveMisses,
+  );
   const heartbeatsUntilBurst = seededExponential(
     meanWait,
     plan.scenario.seed,
@@ -58,14 +62,14 @@ function scheduleBurst(context: RunContext, path: string, scope: number, lossRat
     at,
   );
   const due = at + Math.ceil(heartbeatsUntilBurst * period.value);
-  context.schedule(due, 'losses-begin', getOrThrow(plan.parts, path), scope);
+  context.schedule(due, 'loss-burst-starts', getOrThrow(plan.parts, path), scope);
 }
 
 /** The number of packet loss bursts to simulate. Without a limit, the run would never end. */
 const MAX_BURSTS = 3;
 
 /** Selects a counter of packet loss bursts: one for the site link, one shared by all networks. */
-type BurstCounter = keyof World['silencesTold'];
+type BurstCounter = keyof World['lossBurstCounts'];
 const burstCounterFor = (path: string): BurstCounter =>
   path === SITE_LINK_ID ? 'link' : 'networks';
 
@@ -83,7 +87,7 @@ export function reschedulePacketLossBursts(context: RunContext): void {
 
 function restartBursts(context: RunContext, counter: BurstCounter): void {
   const { world } = context;
-  world.silencesTold = { ...world.silencesTold, [counter]: 0 };
+  world.lossBurstCounts = { ...world.lossBurstCounts, [counter]: 0 };
   scheduleNextBurst(context, counter);
 }
 
@@ -123,11 +127,11 @@ function setLossBurst(
   context: RunContext,
   paths: readonly string[],
   isActive: boolean,
-  since: number,
+  cause: EventId,
 ): void {
   const { world } = context;
-  const changed = paths.map((path) => [path, { value: isActive, since }] as const);
-  world.silences = { ...world.silences, ...Object.fromEntries(changed) };
+  const changed = paths.map((path) => [path, { value: isActive, cause }] as const);
+  world.lossBursts = { ...world.lossBursts, ...Object.fromEntries(changed) };
 }
 
 function beginBurst(context: RunContext, networkIndex: number, scope: number): void {
@@ -142,38 +146,38 @@ function beginBurst(context: RunContext, networkIndex: number, scope: number): v
   const { period, threshold } = burstSettings(context, scope);
   const firstPath = paths[0] ?? '';
   const counter = burstCounterFor(firstPath);
-  const burstCount = world.silencesTold[counter] + 1;
+  const burstCount = world.lossBurstCounts[counter] + 1;
   if (burstCount > MAX_BURSTS) return;
-  world.silencesTold = { ...world.silencesTold, [counter]: burstCount };
+  world.lossBurstCounts = { ...world.lossBurstCounts, [counter]: burstCount };
   const isLast = burstCount === MAX_BURSTS;
   const values = { ways: paths.join(' '), inARow: threshold.value, isLast };
   const because = causeIdsOf(
     (counter === 'link' ? paths : plan.internalNetworks).map(
-      (path) => world.traffic[path]?.since ?? INITIAL_EVENT_ID,
+      (path) => world.impairments[path]?.cause ?? INITIAL_EVENT_ID,
     ),
     period,
     threshold,
   );
-  const since = context.record('heartbeats-unanswered', firstPath, values, {
+  const cause = context.record('heartbeats-unanswered', firstPath, values, {
     because,
     rule: 'lose-some',
   });
-  setLossBurst(context, paths, true, since);
+  setLossBurst(context, paths, true, cause);
   const until = context.at + intervalsUntilHeartbeatMiss(plan, threshold.value) * period.value;
-  context.schedule(until, 'losses-end', getOrThrow(plan.parts, firstPath), scope);
+  context.schedule(until, 'loss-burst-ends', getOrThrow(plan.parts, firstPath), scope);
 }
 
 function endBurst(context: RunContext, networkIndex: number, scope: number): void {
   const paths = affectedPathsOf(context, networkIndex, scope);
-  const since = context.world.silences[paths[0] ?? '']?.since;
-  if (since === undefined) return;
-  setLossBurst(context, paths, false, since);
+  const cause = context.world.lossBursts[paths[0] ?? '']?.cause;
+  if (cause === undefined) return;
+  setLossBurst(context, paths, false, cause);
   context.recheck();
   const counter = burstCounterFor(paths[0] ?? '');
-  if (context.world.silencesTold[counter] < MAX_BURSTS) scheduleNextBurst(context, counter);
+  if (context.world.lossBurstCounts[counter] < MAX_BURSTS) scheduleNextBurst(context, counter);
 }
 
 export const packetLossTasks = {
-  'losses-begin': { priority: TASK_PRIORITY.action, run: beginBurst },
-  'losses-end': { priority: TASK_PRIORITY.action, run: endBurst },
+  'loss-burst-starts': { priority: TASK_PRIORITY.action, run: beginBurst },
+  'loss-burst-ends': { priority: TASK_PRIORITY.action, run: endBurst },
 } satisfies Record<string, TaskKind>;

@@ -44,8 +44,8 @@ function joinsRegroupThrough(
   return every(
     seeEachOtherAsMembers(node, other),
     checkStateHasValue(
-      other.agreement,
-      other.leader === leader.leader ? other.agreement.value : 'settled',
+      other.membershipStage,
+      other.leader === leader.leader ? other.membershipStage.value : 'settled',
     ),
     canReachClusterService(context, node, other),
   );
@@ -68,16 +68,16 @@ export function beginRegroup(context: RunContext, leader: Node, reason: EventRea
   const absenceReasons = absent.flatMap((node) => members.map((member) => areLinked(member, node)));
   const because = causeIdsOf(reason.because, combinedCauses(absenceReasons));
   const values = { node: leader.id, members: joinNodeIds(members) };
-  const since = context.record('regroup-started', leader.id, values, { ...reason, because });
-  setMembershipProtocolStage(members, leader, 'regrouping', since);
-  for (const node of members) node.agreementSince = context.at;
+  const cause = context.record('regroup-started', leader.id, values, { ...reason, because });
+  setMembershipProtocolStage(members, leader, 'regrouping', cause);
+  for (const node of members) node.membershipStageSince = context.at;
   scheduleMembershipStageEnd(
     context,
     leader,
     'regroup-ends',
     context.at + context.parameters.regroupDuration,
   );
-  return since;
+  return cause;
 }
 
 const joinNodeIds = (nodes: readonly Node[]): string => nodes.map(({ id }) => id).join(' ');
@@ -85,40 +85,40 @@ const joinNodeIds = (nodes: readonly Node[]): string => nodes.map(({ id }) => id
 /** Applies the new membership, then starts the quorum decision. */
 export function endRegroup(context: RunContext, leader: Node): void {
   const participants = regroupParticipantsOf(context, leader).filter(
-    (node) => node.agreement.value === 'regrouping' && isServiceResponsive(node),
+    (node) => node.membershipStage.value === 'regrouping' && isServiceResponsive(node),
   );
   const absent = membershipViewOfNode(context, leader).filter(
     (node) => !participants.includes(node),
   );
   const survivors = largestFullyConnectedMembers(context, participants);
-  const { agreementSince, agreement } = leader;
+  const { membershipStageSince, membershipStage } = leader;
   const nextLeader = survivors.includes(leader) ? leader : (survivors[0] ?? leader);
   const values = {
     node: nextLeader.id,
     members: joinNodeIds(survivors),
-    tookMs: context.at - agreementSince,
+    tookMs: context.at - membershipStageSince,
   };
   const downPeerStates = participants.flatMap(({ peers }) =>
     peers.filter(({ value }) => value === 'down'),
   );
   const because = causeIdsOf(
-    agreement,
+    membershipStage,
     combinedCauses(absent.map(checkServiceResponsive)),
     downPeerStates,
   );
-  const since = context.record('regroup-ended', nextLeader.id, values, {
+  const cause = context.record('regroup-ended', nextLeader.id, values, {
     because,
     rule: 'regroup',
   });
-  setMembershipProtocolStage(survivors, nextLeader, 'regrouping', since);
-  removeNonMembers(context, survivors, nextLeader, since);
+  setMembershipProtocolStage(survivors, nextLeader, 'regrouping', cause);
+  removeNonMembers(context, survivors, nextLeader, cause);
   const evicted = participants.filter((node) => !survivors.includes(node));
-  stopClusterServices(context, evicted, 'evicted', [since]);
+  stopClusterServices(context, evicted, 'evicted', [cause]);
   getQuorumStrategy(context).beginDecision(
     context,
     nextLeader,
     regroupParticipantsOf(context, nextLeader),
-    [since],
+    [cause],
   );
 }
 
@@ -132,24 +132,24 @@ function removeNonMembers(
   for (const node of context.world.nodes) {
     if (survivors.includes(node)) continue;
     const peerStates = survivors.map((survivor) => peerStateOf(survivor, node));
-    let since = regroupEndEvent;
+    let cause = regroupEndEvent;
     // Do not log a node that an earlier regroup has already removed.
     const isNewlyRemoved =
       peerStates.some(({ value }) => value === 'up') ||
-      survivors.some(({ missing }) => missing.includes(node.id));
+      survivors.some(({ peersAwaitingRemoval }) => peersAwaitingRemoval.includes(node.id));
     if (isNewlyRemoved) {
       for (const member of survivors)
         for (const link of heartbeatLinksBetweenNodes(context, member, node))
           updateLinkInterfaceStates(context, link, regroupEndEvent);
       const because = causeIdsOf(regroupEndEvent, peerStates);
       const values = { by: leader.id, node: node.id };
-      since = context.record('node-removed', node.id, values, { because, rule: 'regroup' });
+      cause = context.record('node-removed', node.id, values, { because, rule: 'regroup' });
     }
     for (const member of survivors) {
       if (peerStateOf(member, node).value === 'down') continue;
-      setPeerState(member, node, 'down', since);
+      setPeerState(member, node, 'down', cause);
       stopHeartbeatMonitoring(context, member, node);
     }
   }
-  for (const member of survivors) member.missing = [];
+  for (const member of survivors) member.peersAwaitingRemoval = [];
 }

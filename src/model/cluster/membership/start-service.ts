@@ -51,8 +51,8 @@ import type { ServiceStartBlocker } from './stop-reasons.ts';
 export function recheckClusterServiceStarts(context: RunContext): void {
   let isClusterRunning: boolean | undefined;
   for (const node of context.world.nodes) {
-    const { service, system, startsItself, restartBase } = node;
-    if (service.value !== 'stopped' || !startsItself.value) continue;
+    const { service, system, autoRestart, restartBase } = node;
+    if (service.value !== 'stopped' || !autoRestart.value) continue;
     isClusterRunning ??= context.world.nodes.some(isServiceResponsive);
     const isWaiting = hasFoundNoCluster(node) || node.quarantine.value;
     if (system.value === 'up' && (!isWaiting || canStart(context, node, isClusterRunning)))
@@ -88,21 +88,21 @@ export function startClusterService(context: RunContext, node: Node): void {
   const isBlocked =
     !canLogOn(context.world, node.id, node.id).holds || isStartBlockedByNetworkLoss(context, node);
   if (isBlocked || forcedQuorumNodeBlockingJoin(context, node) !== null)
-    return context.schedule(context.at, 'search-ends', node);
+    return context.schedule(context.at, 'cluster-search-ends', node);
   const subject = { context, node };
   const joinVerdict = evaluateRule(joinClusterRule, subject);
   const rule = joinVerdict.holds ? joinClusterRule : getQuorumStrategy(context).formRule;
   const verdict = joinVerdict.holds ? joinVerdict : evaluateRule(rule, subject);
   // A change on another node at this same time may still allow the service to start.
-  if (!verdict.holds) return context.schedule(context.at, 'search-ends', node);
+  if (!verdict.holds) return context.schedule(context.at, 'cluster-search-ends', node);
   const to = joinVerdict.holds ? 'join' : 'form';
-  const since = context.record(
+  const cause = context.record(
     'cluster-service-started',
     node.id,
     { node: node.id, to },
     eventReasonFromRule(rule, verdict),
   );
-  initialiseClusterService(context, node, joinVerdict.holds ? 'joining' : 'forming', since);
+  initialiseClusterService(context, node, joinVerdict.holds ? 'joining' : 'forming', cause);
   if (joinVerdict.holds)
     scheduleMembershipStageEnd(
       context,
@@ -110,7 +110,7 @@ export function startClusterService(context: RunContext, node: Node): void {
       'join-ends',
       context.at + context.parameters.joinDuration,
     );
-  else getQuorumStrategy(context).form(context, node, since);
+  else getQuorumStrategy(context).form(context, node, cause);
 }
 
 /** Initialises a cluster service that has just started and considers all its peers down. */
@@ -118,25 +118,25 @@ export function initialiseClusterService(
   context: RunContext,
   node: Node,
   service: 'joining' | 'forming' | 'running',
-  since: EventId,
+  cause: EventId,
 ): void {
-  node.service = { value: service, since };
+  node.service = { value: service, cause };
   context.cancel('service-start-due', node);
   node.partition = 0;
   node.leader = node.id;
   for (const peer of otherNodesOf(context, node)) {
-    setPeerState(node, peer, 'down', since);
+    setPeerState(node, peer, 'down', cause);
     // Discard the missed heartbeats from before the restart.
-    startHeartbeatMonitoring(context, node, peer, since);
+    startHeartbeatMonitoring(context, node, peer, cause);
   }
-  node.missing = [];
+  node.peersAwaitingRemoval = [];
   const { plan } = context;
   node.heartbeatBases = plan.internalNetworks.map(
     (network) =>
       context.at +
-      getOrThrow(plan.heartbeatOffsets, networkInterfaceIdOf(plan, node.number, network)),
+      getOrThrow(plan.heartbeatOffsets, networkInterfaceIdOf(plan, node.index, network)),
   );
-  node.acrossBases = node.heartbeatBases;
+  node.crossSubnetHeartbeatBases = node.heartbeatBases;
 }
 
 /** Joins a node to the cluster. If no member admits the node, stops its cluster service. */
@@ -146,28 +146,28 @@ export function completeJoin(context: RunContext, node: Node): void {
     (peer) => wouldPeerAdmitNode(context, node, peer).holds,
   );
   if (admittingMember === undefined) {
-    stopClusterService(context, node, 'join-failed', [node.service.since, ...admission.since]);
+    stopClusterService(context, node, 'join-failed', [node.service.cause, ...admission.since]);
     return;
   }
   const because = causeIdsOf(node.service, admission);
-  const since = context.record(
+  const cause = context.record(
     'node-joined',
     node.id,
     { node: node.id },
     { because, rule: joinClusterRule.name, why: describeFailback(context, node) },
   );
-  node.service = { value: 'running', since };
+  node.service = { value: 'running', cause };
   node.partition = admittingMember.partition;
   node.evicted = admittingMember.evicted;
   // The new node adopts the admitting member's view of the membership, including any hung nodes.
   for (const peer of membershipViewOfNode(context, admittingMember)) {
-    setPeerState(node, peer, 'up', since);
-    setPeerState(peer, node, 'up', since);
-    peer.missing = peer.missing.filter((id) => id !== node.id);
-    startHeartbeatMonitoring(context, node, peer, since);
-    startHeartbeatMonitoring(context, peer, node, since);
+    setPeerState(node, peer, 'up', cause);
+    setPeerState(peer, node, 'up', cause);
+    peer.peersAwaitingRemoval = peer.peersAwaitingRemoval.filter((id) => id !== node.id);
+    startHeartbeatMonitoring(context, node, peer, cause);
+    startHeartbeatMonitoring(context, peer, node, cause);
   }
-  const heartbeatPairs = context.plan.pairsAround[node.number] as readonly HeartbeatPair[];
+  const heartbeatPairs = context.plan.pairsByNode[node.index] as readonly HeartbeatPair[];
   scheduleInterfaceUpdate(
     context,
     heartbeatPairs.flatMap(({ heartbeatLinks }) => heartbeatLinks),
@@ -178,10 +178,10 @@ export function completeJoin(context: RunContext, node: Node): void {
 }
 
 /** True if a node's last attempt to join or form a cluster failed and nothing changed since. */
-function hasFoundNoCluster({ service, system, startsItself, foundNone }: Node): boolean {
+function hasFoundNoCluster({ service, system, autoRestart, joinFailureEventId }: Node): boolean {
   return (
     service.value === 'stopped' &&
-    foundNone > Math.max(service.since, system.since, startsItself.since)
+    joinFailureEventId > Math.max(service.cause, system.cause, autoRestart.cause)
   );
 }
 
@@ -231,14 +231,14 @@ export function recordClusterNotFound(context: RunContext, node: Node): void {
   if (isStartBlockedByNetworkLoss(context, node)) causes.push(hasLostAllNetworks(context, node));
   const logOn = canLogOn(context.world, node.id, node.id);
   if (!logOn.holds) causes.push(logOn);
-  const { service, system, startsItself } = node;
-  node.foundNone = context.record(
+  const { service, system, autoRestart } = node;
+  node.joinFailureEventId = context.record(
     'cluster-not-found',
     node.id,
     {
       node: node.id,
       obstacle: startBlockerOf(context, node),
-      isRetry: service.since > Math.max(system.since, startsItself.since),
+      isRetry: service.cause > Math.max(system.cause, autoRestart.cause),
     },
     { because: causeIdsOf(combinedCauses(causes)), rule: 'seek-cluster' },
   );

@@ -24,7 +24,7 @@ export function stopClusterService(
   because: readonly EventId[],
   trigger?: ServiceStopTrigger,
 ): EventId {
-  const since = context.record(
+  const cause = context.record(
     'cluster-service-stopped',
     node.id,
     { node: node.id, reason, ...(trigger && { after: trigger }) },
@@ -32,11 +32,11 @@ export function stopClusterService(
   );
   node.restartBase = context.at + context.parameters.clusterServiceRestartDelay;
   const actionAfterLeaving = node.leaving.value;
-  cleanUpStoppedService(context, node, since);
+  cleanUpStoppedService(context, node, cause);
   // Complete a requested stop or shutdown, even if something else stopped the service first.
   if (actionAfterLeaving !== 'no')
-    finishServiceStopOrNodeShutdown(context, node, actionAfterLeaving, since);
-  return since;
+    finishServiceStopOrNodeShutdown(context, node, actionAfterLeaving, cause);
+  return cause;
 }
 
 /** The action that a node takes after it leaves the cluster cleanly. */
@@ -47,9 +47,9 @@ export function finishServiceStopOrNodeShutdown(
   context: RunContext,
   node: Node,
   actionAfterLeaving: ActionAfterLeavingCluster,
-  since: EventId,
+  cause: EventId,
 ): void {
-  if (actionAfterLeaving === 'stop') node.startsItself = { value: false, since };
+  if (actionAfterLeaving === 'stop') node.autoRestart = { value: false, cause };
   else context.schedule(context.at + context.parameters.shutdownDuration, 'shut-down-ends', node);
 }
 
@@ -72,46 +72,46 @@ const CLUSTER_SERVICE_TASKS = [
   'disk-arbitration-ends',
   'share-lock-due',
   'share-arbitration-ends',
-  'votes-settled',
+  'vote-count-ends',
   'join-ends',
   'shut-down-allowance-ends',
   'watchdog-ends',
   'wait-for-networks-ends',
-  'votes-awaited',
+  'voter-join-check',
   'resource-host-ends',
   'share-check-due',
 ] as const;
 
 /** Cleans up after a cluster service has stopped, whatever the cause. */
-export function cleanUpStoppedService(context: RunContext, node: Node, since: EventId): void {
+export function cleanUpStoppedService(context: RunContext, node: Node, cause: EventId): void {
   const { world } = context;
   if (node.service.value === 'stopped') return;
-  node.service = { value: 'stopped', since };
-  node.agreement = { value: 'settled', since };
+  node.service = { value: 'stopped', cause };
+  node.membershipStage = { value: 'settled', cause };
   node.leader = node.id;
-  node.claims = [];
+  node.staleResources = [];
   node.forced = false;
   node.hungCheck = null;
   node.hostStartsAt = 0;
-  if (node.leaving.value !== 'no') node.leaving = { value: 'no', since };
+  if (node.leaving.value !== 'no') node.leaving = { value: 'no', cause };
   for (const task of CLUSTER_SERVICE_TASKS) context.cancel(task, node);
   stopAllHeartbeatMonitoring(context, node);
-  stopNodeGroupsAbruptly(context, node, since);
-  stopAllReservationRenewals(context, node, since);
-  if (world.witnessHolder.value === node.id) world.witnessHolder = { value: null, since };
+  stopNodeGroupsAbruptly(context, node, cause);
+  stopAllReservationRenewals(context, node, cause);
+  if (world.witnessHolder.value === node.id) world.witnessHolder = { value: null, cause };
   if (world.witnessLostBy === node.id) world.witnessLostBy = null;
-  if (node.key.value === 'registered') node.key = { value: 'none', since };
+  if (node.reservationKey.value === 'registered') node.reservationKey = { value: 'none', cause };
   clearFixQuorumMode(context);
-  clearWitnessFailureIfClusterDown(context, since);
-  makeForcedQuorumPartitionPrimary(context, node.partition, since);
+  clearWitnessFailureIfClusterDown(context, cause);
+  makeForcedQuorumPartitionPrimary(context, node.partition, cause);
 }
 
 /** A standalone server needs no quorum, so it starts its resources as soon as it has booted. */
 const startStandaloneRule: Rule<Node> = {
   name: 'start-alone',
   conditions: {
-    'its system runs': ({ system }) => checkStateHasValue(system, 'up'),
-    'its services do not': ({ service }) => checkStateHasValue(service, 'stopped'),
+    'the operating system is running': ({ system }) => checkStateHasValue(system, 'up'),
+    'the services are stopped': ({ service }) => checkStateHasValue(service, 'stopped'),
   },
 };
 
@@ -119,12 +119,13 @@ export function startStandaloneServices(context: RunContext, node: Node): void {
   const verdict = evaluateRule(startStandaloneRule, node);
   if (!verdict.holds) return;
   const values = { node: node.id };
-  const since = context.record(
+  const cause = context.record(
     'services-started',
     node.id,
     values,
     eventReasonFromRule(startStandaloneRule, verdict),
   );
-  node.service = { value: 'running', since };
-  for (const group of context.plan.allGroups) context.schedule(context.at, 'group-decides', group);
+  node.service = { value: 'running', cause };
+  for (const group of context.plan.allGroups)
+    context.schedule(context.at, 'group-reconcile', group);
 }

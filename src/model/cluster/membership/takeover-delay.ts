@@ -36,7 +36,7 @@ function detectionTimeOf(context: RunContext, node: Node, members: readonly Node
  */
 export function takeoverDelayOf(context: RunContext, members: readonly Node[]): number {
   const { plan, world, parameters, at } = context;
-  const heartbeatPeriods = plan.distances.map(
+  const heartbeatPeriods = plan.heartbeatLinkKinds.map(
     (acrossSubnets) => heartbeatPeriodFor(context, { acrossSubnets }).value,
   );
   const minMargin = Math.max(parameters.defenceMargin, ...heartbeatPeriods);
@@ -45,7 +45,7 @@ export function takeoverDelayOf(context: RunContext, members: readonly Node[]): 
     (node) =>
       !members.includes(node) &&
       isResponsivePartitionMember(node, members[0]?.partition ?? 0) &&
-      node.agreement.value === 'settled',
+      node.membershipStage.value === 'settled',
   );
   const detectionDelays = unawareNodes.map((node) => detectionTimeOf(context, node, members) - at);
   return Math.max(minMargin, ...detectionDelays);

@@ -1,4 +1,4 @@
-import { initialValueWithoutCause } from '../../core/kernel/value-with-cause.ts';
+import { initialValueWithoutCause, type EventId } from '../../core/kernel/value-with-cause.ts';
 import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
 import { getById } from '../../core/kernel/lookup.ts';
 import {
@@ -52,15 +52,15 @@ function countDepartures(context: RunContext, node: Node): void {
   const { quarantineDuration: forMs } = context.parameters;
   const values = { node: node.id, departures: confirmedNodeRemovals(context, node).length, forMs };
   const reason = eventReasonFromRule(quarantineRule, verdict);
-  const since = context.record('node-quarantined', node.id, values, reason);
-  node.quarantine = { value: true, since };
+  const cause = context.record('node-quarantined', node.id, values, reason);
+  node.quarantine = { value: true, cause };
   context.schedule(context.at + forMs, 'quarantine-ends', node);
 }
 
 /** Ends a node's quarantine and resets its count of unexpected departures. */
-function releaseFromQuarantine(context: RunContext, node: Node, since: number): void {
+function releaseFromQuarantine(context: RunContext, node: Node, cause: EventId): void {
   context.cancel('quarantine-ends', node);
-  node.quarantine = { value: false, since };
+  node.quarantine = { value: false, cause };
   node.departures = [];
 }
 
@@ -79,9 +79,9 @@ function clearQuarantine(context: RunContext, node: Node): Refusal | null {
   if (!quarantine.value) return refuseAlreadyInState(context.plan, node.id, 'not in quarantine');
   if (system.value !== 'up') return refuseOperatingSystemNotRunning(node.id, system.value);
   const reason = eventReasonForUserAction(quarantine, system);
-  const since = context.record('quarantine-cleared', node.id, { node: node.id }, reason);
-  releaseFromQuarantine(context, node, since);
-  node.startsItself = { value: true, since };
+  const cause = context.record('quarantine-cleared', node.id, { node: node.id }, reason);
+  releaseFromQuarantine(context, node, cause);
+  node.autoRestart = { value: true, cause };
   node.restartBase = context.at;
   return null;
 }

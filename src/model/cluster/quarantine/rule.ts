@@ -25,8 +25,8 @@ export function isNodeRemovalConfirmed(
     (node) =>
       node.id === by &&
       isServiceResponsive(node) &&
-      node.agreement.value === 'settled' &&
-      node.service.since < id,
+      node.membershipStage.value === 'settled' &&
+      node.service.cause < id,
   );
 }
 
@@ -57,20 +57,20 @@ function maxQuarantinedNodes({ plan }: RunContext): number {
 export const quarantineRule: Rule<QuarantineRuleContext> = {
   name: 'quarantine-node',
   conditions: {
-    'it is not in quarantine': ({ node }) => checkStateHasValue(node.quarantine, false),
-    'it has dropped out too often'({ context, node }): ConditionResult {
+    'the node is not quarantined': ({ node }) => checkStateHasValue(node.quarantine, false),
+    'the quarantine threshold is reached'({ context, node }): ConditionResult {
       const { quarantineThreshold } = context.parameters;
       const removals = confirmedNodeRemovals(context, node);
-      const since = removals.map(({ id }) => id);
+      const causes = removals.map(({ id }) => id);
       return conditionResult(
         quarantineThreshold > 0 && removals.length >= quarantineThreshold,
-        since,
+        causes,
       );
     },
-    'few others are'({ context }): ConditionResult {
+    'the limit on quarantined nodes is not reached'({ context }): ConditionResult {
       const quarantinedNodes = context.world.nodes.filter(({ quarantine }) => quarantine.value);
-      const since = quarantinedNodes.map(({ quarantine }) => quarantine.since);
-      return conditionResult(quarantinedNodes.length < maxQuarantinedNodes(context), since);
+      const causes = quarantinedNodes.map(({ quarantine }) => quarantine.cause);
+      return conditionResult(quarantinedNodes.length < maxQuarantinedNodes(context), causes);
     },
   },
 };

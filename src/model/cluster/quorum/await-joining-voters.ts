@@ -10,5 +10,5 @@ import { peersReadyToFormCluster } from './form-cluster.ts';
 export function waitForVotersToJoin(context: RunContext, node: Node): void {
   if (getQuorumConfig(context.plan).model === 'disk') return;
   for (const peer of peersReadyToFormCluster(context, node)) startClusterService(context, peer);
-  context.schedule(context.at + context.parameters.joinDuration, 'votes-awaited', node);
+  context.schedule(context.at + context.parameters.joinDuration, 'voter-join-check', node);
 }

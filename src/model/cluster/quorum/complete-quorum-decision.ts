@@ -39,17 +39,17 @@ import { hasForcedQuorum } from './forced-quorum-state.ts';
  * Stops the removed nodes that are still waiting for quorum, before the winner takes over their
  * groups. The model assumes that they find out in time, although a second failure could delay them.
  */
-function stopArbitrationLosers(context: RunContext, leader: Node, since: EventId): void {
+function stopArbitrationLosers(context: RunContext, leader: Node, cause: EventId): void {
   const losers = context.world.nodes.filter(
     (node) =>
-      node.agreement.value !== 'settled' &&
+      node.membershipStage.value !== 'settled' &&
       node.partition === leader.partition &&
       isServiceResponsive(node) &&
       peerStateOf(leader, node).value === 'down' &&
-      !leader.missing.includes(node.id),
+      !leader.peersAwaitingRemoval.includes(node.id),
   );
   for (const node of losers)
-    stopClusterService(context, node, 'arbitration-lost', [node.agreement.since, since]);
+    stopClusterService(context, node, 'arbitration-lost', [node.membershipStage.cause, cause]);
 }
 
 /** A resource group and a candidate node to take it over. */
@@ -61,14 +61,14 @@ interface TakeoverContext extends GroupContext {
 const takeGroupRule: Rule<TakeoverContext> = {
   name: 'take-group',
   conditions: {
-    'the node has the quorum': ({ node }) => checkStateHasValue(node.agreement, 'settled'),
-    'another has it': ({ node, state }) =>
-      conditionResultFromEvent(state.owner.value !== node.id, state.owner.since),
-    'a regroup has counted that one out'({ node, owner }) {
+    'the node has quorum': ({ node }) => checkStateHasValue(node.membershipStage, 'settled'),
+    'another node owns the group': ({ node, state }) =>
+      conditionResultFromEvent(state.owner.value !== node.id, state.owner.cause),
+    'a regroup has removed the owner'({ node, owner }) {
       const peerState = peerStateOf(node, owner);
       return every(
         checkStateHasValue(peerState, 'down'),
-        conditionResultFromEvent(!node.missing.includes(owner.id), peerState.since),
+        conditionResultFromEvent(!node.peersAwaitingRemoval.includes(owner.id), peerState.cause),
       );
     },
   },
@@ -79,40 +79,41 @@ export function completeQuorumDecision(
   context: RunContext,
   leader: Node,
   members: readonly Node[],
-  since: EventId,
+  cause: EventId,
 ): void {
   for (const node of members) {
-    if (node.agreement.value !== 'settled') node.agreement = { value: 'settled', since };
+    if (node.membershipStage.value !== 'settled')
+      node.membershipStage = { value: 'settled', cause };
     node.leader = node.id;
     // A node that was hung now learns the current owners and drops its stale resource claims.
-    node.claims = [];
+    node.staleResources = [];
     if (node.service.value !== 'forming') continue;
-    const reason = { because: [since], rule: 'form-cluster' };
+    const reason = { because: [cause], rule: 'form-cluster' };
     const formed = context.record('cluster-formed', node.id, { node: node.id }, reason);
-    node.service = { value: 'running', since: formed };
+    node.service = { value: 'running', cause: formed };
   }
-  stopArbitrationLosers(context, leader, since);
+  stopArbitrationLosers(context, leader, cause);
   takeOverGroups(context, leader);
-  for (const node of members) context.schedule(context.at, 'node-decides', node);
+  for (const node of members) context.schedule(context.at, 'peer-failure-check', node);
   scheduleVoteRecalculation(context, leader);
 }
 
 /** Gives the quorum disk's group to the node that won arbitration, and marks the disk online. */
-export function assignQuorumDisk(context: RunContext, node: Node, since: EventId): void {
+export function assignQuorumDisk(context: RunContext, node: Node, cause: EventId): void {
   const { plan } = context;
   const { group } = getQuorumConfig(plan);
   if (!group) return;
   const groupContext = getGroupContext(context, group, node.partition);
   const { state, partitionState } = groupContext;
-  setGroupOwner(state, node.id, since);
-  state.desiredState = { value: 'online', since };
+  setGroupOwner(state, node.id, cause);
+  state.desiredState = { value: 'online', cause };
   const resource = getOrThrow(plan.resourceOfDisk, quorumDiskOf(plan));
   const disk = getResourceState(partitionState, resource);
   // Quorum depends on the disk, even if another node's /fixquorum start has held it offline.
-  if (disk.desiredState.value !== 'online') disk.desiredState = { value: 'online', since };
+  if (disk.desiredState.value !== 'online') disk.desiredState = { value: 'online', cause };
   context.cancel('resource-step-ends', resource, node.partition);
   if (disk.state.value !== 'online') {
-    disk.state = { value: 'online', since };
+    disk.state = { value: 'online', cause };
     disk.stateSince = context.at;
     disk.failures = [];
   }
@@ -120,11 +121,11 @@ export function assignQuorumDisk(context: RunContext, node: Node, since: EventId
 }
 
 /** Cancels any move of the quorum disk's group away from the node that is defending the disk. */
-export function cancelQuorumGroupMove(context: RunContext, node: Node, since: EventId): void {
+export function cancelQuorumGroupMove(context: RunContext, node: Node, cause: EventId): void {
   const { group } = getQuorumConfig(context.plan);
   if (!group) return;
   const { movingTo } = getGroupState(partitionOf(context.world, node.partition), group);
-  if (movingTo.value !== null) assignQuorumDisk(context, node, since);
+  if (movingTo.value !== null) assignQuorumDisk(context, node, cause);
 }
 
 /** Assigns the groups of nodes that are down to the surviving members. */
@@ -142,10 +143,10 @@ function nextQuorumGroupOwner({ context, state }: GroupContext, node: Node): Gro
   const hasDisk = world.disks.some(
     ({ id, renewer }) => isQuorumDisk(plan, id) && renewer.value === node.id,
   );
-  if (hasDisk) return { value: node, since: [] };
+  if (hasDisk) return { value: node, causes: [] };
   const others = membershipViewOfNode(context, node).filter((member) => member !== node);
   const ranking = rankClusterGroupOwners(context, state, [node, ...others]);
-  return { value: ranking.nodes[0] ?? node, since: ranking.since };
+  return { value: ranking.nodes[0] ?? node, causes: ranking.causes };
 }
 
 function explainGroupLeftOffline(previousOwner: string, needsForcedFailover: boolean): string {
@@ -171,30 +172,30 @@ function takeOverGroup(groupContext: GroupContext, node: Node): void {
   const possibleOwnerCheck = isPossibleOwner(context, group, node);
   const because = causeIdsOf(
     verdict.because,
-    target,
+    target.causes,
     possibleOwnerCheck.holds ? [] : possibleOwnerCheck,
   );
   if (newOwner === null) return reportNoEligibleOwner(groupContext, node, because);
   const to = newOwner.id;
   const isForced = hasForcedQuorum(membershipViewOfNode(context, node));
   // The group stays offline if no node is eligible or a forced failover is required.
-  const staysOffline = target.value === null || state.awaitsForce;
+  const staysOffline = target.value === null || state.needsForcedFailover;
   const forcedNote = isForced
     ? `Because you forced quorum, the cluster does not wait for the previous owner, ${previousOwner.id}, to return.`
     : '';
   const why = staysOffline
-    ? explainGroupLeftOffline(previousOwner.id, state.awaitsForce)
+    ? explainGroupLeftOffline(previousOwner.id, state.needsForcedFailover)
     : forcedNote;
   const reason = { because, rule: staysOffline ? 'keep-group' : 'take-group', why };
-  const since = context.record(
+  const cause = context.record(
     'group-taken',
     group.id,
     { group: group.id, from: previousOwner.id, to },
     reason,
   );
-  dropFromPreviousOwner(groupContext, since);
-  setGroupOwner(state, to, since);
-  if (state.desiredState.value === 'failed') state.desiredState = { value: 'online', since };
+  dropFromPreviousOwner(groupContext, cause);
+  setGroupOwner(state, to, cause);
+  if (state.desiredState.value === 'failed') state.desiredState = { value: 'online', cause };
   if (target.value === null) failGroupOnIneligibleOwner(groupContext, because);
 }
 
@@ -211,15 +212,15 @@ function moveStrandedGroup(
   const target = chooseNextGroupOwner(groupContext, 'resource-failed', node);
   if (target.value === null) return;
   const to = target.value.id;
-  const reason = { because: causeIdsOf(stranded, target, state.owner), rule: 'fetch-group' };
+  const reason = { because: causeIdsOf(stranded, target.causes, state.owner), rule: 'fetch-group' };
   const values = { group: group.id, from: previousOwner.id, to };
-  const since = context.record('group-taken', group.id, values, reason);
-  setGroupOwner(state, to, since);
-  state.desiredState = { value: 'online', since };
+  const cause = context.record('group-taken', group.id, values, reason);
+  setGroupOwner(state, to, cause);
+  state.desiredState = { value: 'online', cause };
 }
 
 /** Stops the group on its previous owner. A hung owner still believes that it runs the resources. */
-function dropFromPreviousOwner(groupContext: GroupContext, since: EventId): void {
+function dropFromPreviousOwner(groupContext: GroupContext, cause: EventId): void {
   const { group, partitionIndex, partitionState, owner: previousOwner } = groupContext;
   const isOwnerRunningOrHung =
     previousOwner.service.value === 'running' || previousOwner.service.value === 'hung';
@@ -227,6 +228,9 @@ function dropFromPreviousOwner(groupContext: GroupContext, since: EventId): void
     (resource) => getResourceState(partitionState, resource).state.value === 'online',
   );
   if (isOwnerRunningOrHung && previousOwner.partition === partitionIndex)
-    previousOwner.claims = [...previousOwner.claims, ...onlineResources.map(({ id }) => id)];
-  stopGroupAbruptly(groupContext, since);
+    previousOwner.staleResources = [
+      ...previousOwner.staleResources,
+      ...onlineResources.map(({ id }) => id),
+    ];
+  stopGroupAbruptly(groupContext, cause);
 }

@@ -47,7 +47,7 @@ import {
   cancelQuorumGroupMove,
 } from './complete-quorum-decision.ts';
 
-const REACHES_DISK_CONDITION = 'it reaches the disk';
+const REACHES_DISK_CONDITION = 'the node can reach the quorum disk';
 
 const reachesQuorumDisk: Conditions<ServiceStartContext> = {
   [REACHES_DISK_CONDITION]: ({ context, node }) =>
@@ -59,7 +59,7 @@ export const reserveQuorumDiskRule: Rule<ServiceStartContext> = {
   name: 'reserve-quorum',
   conditions: {
     ...reachesQuorumDisk,
-    'nobody has renewed': ({ context, node }) =>
+    'no other node has renewed the reservation': ({ context, node }) =>
       checkStateHasValue(getQuorumDiskState(context).reservation, null, node.id),
   },
 };
@@ -69,10 +69,10 @@ const preemptRule: Rule<ServiceStartContext> = {
   name: 'pre-empt-quorum',
   conditions: {
     ...reachesQuorumDisk,
-    'its key is still registered, or its group has brought it the disk meanwhile'(startContext) {
+    'the node’s key is still registered, or the node now owns the disk'(startContext) {
       const { context, node } = startContext;
       const ownsDisk = checkStateHasValue(getQuorumDiskState(context).renewer, node.id);
-      return ownsDisk.holds ? ownsDisk : checkStateHasValue(node.key, 'registered');
+      return ownsDisk.holds ? ownsDisk : checkStateHasValue(node.reservationKey, 'registered');
     },
   },
 };
@@ -86,9 +86,9 @@ const takeQuorumDiskRule: Rule<ServiceStartContext> = {
   name: 'take-quorum',
   conditions: {
     ...reachesQuorumDisk,
-    'nobody else holds it': ({ context, node }) =>
+    'no other node holds the reservation': ({ context, node }) =>
       checkStateHasValue(getQuorumDiskState(context).reservation, node.id, null),
-    'it renews': ({ context, node }) =>
+    'the node renews the reservation': ({ context, node }) =>
       checkStateHasValue(getQuorumDiskState(context).renewer, node.id),
   },
 };
@@ -106,7 +106,7 @@ function beginArbitration(
 ): void {
   const { renewer } = getQuorumDiskState(context);
   const { group } = getQuorumConfig(context.plan);
-  const ownerCauses = group ? [getGroupState(context.world, group).owner.since] : [];
+  const ownerCauses = group ? [getGroupState(context.world, group).owner.cause] : [];
   const causes = causeIdsOf(because, renewer, ownerCauses);
   const defender = members.find(
     (node) => node.id === renewer.value && checkServiceResponsive(node).holds,
@@ -134,15 +134,15 @@ function defend(
   const disk = getQuorumDiskState(context);
   const waitMs = context.parameters.arbitrationReserveDelay + takeoverDelayOf(context, members);
   const reason = { because, rule: 'defend-quorum', why: describeDefence(context, node) };
-  const since = context.record(
+  const cause = context.record(
     'quorum-defence-started',
     node.id,
     { node: node.id, disk: disk.id, waitMs },
     reason,
   );
-  setMembershipProtocolStage(members, node, 'defending', since);
-  cancelQuorumGroupMove(context, node, since);
-  node.agreementSince = context.at;
+  setMembershipProtocolStage(members, node, 'defending', cause);
+  cancelQuorumGroupMove(context, node, cause);
+  node.membershipStageSince = context.at;
   scheduleMembershipStageEnd(context, node, 'disk-arbitration-ends', context.at + waitMs);
 }
 
@@ -170,25 +170,28 @@ function challenge(
   const waitMs = parameters.arbitrationReserveDelay;
   const isPersistent = hasPersistentReservations(context.plan);
   const by = isPersistent ? 'registration' : 'reset';
-  const reason = { because: causeIdsOf(because, ranking, storageCauses), rule: 'challenge-quorum' };
-  const since = context.record(
+  const reason = {
+    because: causeIdsOf(because, ranking.causes, storageCauses),
+    rule: 'challenge-quorum',
+  };
+  const cause = context.record(
     'quorum-challenged',
     node.id,
     { node: node.id, disk: disk.id, waitMs, by },
     reason,
   );
-  setMembershipProtocolStage(members, node, 'challenging', since);
-  node.agreementSince = context.at;
-  if (isPersistent) registerKey(context, node, since);
-  else resetScsiBus(context, node, since);
+  setMembershipProtocolStage(members, node, 'challenging', cause);
+  node.membershipStageSince = context.at;
+  if (isPersistent) registerKey(context, node, cause);
+  else resetScsiBus(context, node, cause);
   scheduleMembershipStageEnd(context, node, 'disk-reserve-due', context.at + waitMs);
 }
 
 /** Registers a challenger's reservation key, which a running owner removes at its next check. */
-function registerKey(context: RunContext, node: Node, since: EventId): void {
+function registerKey(context: RunContext, node: Node, cause: EventId): void {
   const disk = getQuorumDiskState(context);
   if (!canReachDisk(context.plan, context.world, node, disk).holds) return;
-  node.key = { value: 'registered', since };
+  node.reservationKey = { value: 'registered', cause };
   if (disk.renewer.value !== null) scheduleReservationRenewal(context, disk, context.at + 1);
 }
 
@@ -202,27 +205,27 @@ export function tryToReserveQuorumDisk(context: RunContext, node: Node): void {
     return loseArbitration(context, node, reason, verdict.result.since);
   }
   if (hasArbitrationTimedOut(context, node)) return loseArbitration(context, node, 'too-late', []);
-  const reason = { because: causeIdsOf(node.agreement, verdict.because), rule: rule.name };
+  const reason = { because: causeIdsOf(node.membershipStage, verdict.because), rule: rule.name };
   const values = { node: node.id, disk: disk.id };
-  const since = context.record('quorum-reserved', node.id, values, reason);
-  takeReservation(context, node, disk, since);
-  setMembershipProtocolStage(regroupParticipantsOf(context, node), node, 'reserved', since);
+  const cause = context.record('quorum-reserved', node.id, values, reason);
+  takeReservation(context, node, disk, cause);
+  setMembershipProtocolStage(regroupParticipantsOf(context, node), node, 'reserved', cause);
   const { arbitrationReserveDelay, arbitrationTimeMax, arbitrationOnlineDelay } =
     context.parameters;
   const margin = takeoverDelayOf(context, regroupParticipantsOf(context, node));
   const requiredWaitMs = Math.max(arbitrationOnlineDelay, arbitrationReserveDelay + margin);
   const waitMs = Math.min(requiredWaitMs, arbitrationTimeMax);
-  const chkdskMs = startChkdskIfNeeded(context, disk, node, since);
-  const endsAt = Math.max(context.at, node.agreementSince + waitMs) + chkdskMs;
+  const chkdskMs = startChkdskIfNeeded(context, disk, node, cause);
+  const endsAt = Math.max(context.at, node.membershipStageSince + waitMs) + chkdskMs;
   scheduleMembershipStageEnd(context, node, 'disk-arbitration-ends', endsAt);
 }
 
 /** True if the challenger has not brought the disk online within QuorumArbitrationTimeMax. */
 function hasArbitrationTimedOut(context: RunContext, node: Node): boolean {
   const { arbitrationOnlineDelay, arbitrationTimeMax } = context.parameters;
-  const { agreement, agreementSince } = node;
-  const isChallenger = agreement.value !== 'defending';
-  const tookMs = context.at - agreementSince;
+  const { membershipStage, membershipStageSince } = node;
+  const isChallenger = membershipStage.value !== 'defending';
+  const tookMs = context.at - membershipStageSince;
   return isChallenger && tookMs >= arbitrationTimeMax && tookMs < arbitrationOnlineDelay;
 }
 
@@ -230,7 +233,7 @@ function describeLostChallenge(context: RunContext, node: Node): string {
   const holder = getQuorumDiskState(context).renewer.value ?? 'Another node';
   if (!hasPersistentReservations(context.plan))
     return `${holder} reserved the disk before ${node.id} could claim it.`;
-  switch (node.key.value) {
+  switch (node.reservationKey.value) {
     case 'removed-by-owner':
       return `The node that owns the disk was still running, so it removed ${node.id}’s reservation key.`;
     case 'removed-by-winner':
@@ -248,12 +251,12 @@ function loseArbitration(
 ): void {
   const disk = getQuorumDiskState(context);
   const holder = reason === 'held' ? disk.renewer.value : null;
-  const since = context.record(
+  const cause = context.record(
     'quorum-reserve-refused',
     node.id,
     { node: node.id, disk: disk.id, reason, holder },
     {
-      because: causeIdsOf(node.agreement, because),
+      because: causeIdsOf(node.membershipStage, because),
       rule: reserveRuleFor(context).name,
       why: reason === 'held' ? describeLostChallenge(context, node) : '',
     },
@@ -265,7 +268,7 @@ function loseArbitration(
     context,
     regroupParticipantsOf(context, node),
     stopReason,
-    [since],
+    [cause],
     stopTrigger,
   );
 }
@@ -277,17 +280,17 @@ export function endDiskArbitration(context: RunContext, node: Node): void {
   const disk = getQuorumDiskState(context);
   const verdict = evaluateRule(takeQuorumDiskRule, { context, node });
   if (!verdict.holds) {
-    const because = causeIdsOf(node.agreement, verdict.result);
+    const because = causeIdsOf(node.membershipStage, verdict.result);
     stopClusterServices(context, members, 'quorum-lost', because);
     return;
   }
   finishDiskCheck(context, disk);
-  const kind = node.agreement.value === 'defending' ? 'quorum-defended' : 'quorum-taken';
-  const values = { node: node.id, disk: disk.id, tookMs: context.at - node.agreementSince };
-  const because = causeIdsOf(node.agreement, verdict.because, disk.check);
-  const since = context.record(kind, node.id, values, { because, rule: takeQuorumDiskRule.name });
-  completeQuorumDecision(context, node, members, since);
-  assignQuorumDisk(context, node, since);
+  const kind = node.membershipStage.value === 'defending' ? 'quorum-defended' : 'quorum-taken';
+  const values = { node: node.id, disk: disk.id, tookMs: context.at - node.membershipStageSince };
+  const because = causeIdsOf(node.membershipStage, verdict.because, disk.check);
+  const cause = context.record(kind, node.id, values, { because, rule: takeQuorumDiskRule.name });
+  completeQuorumDecision(context, node, members, cause);
+  assignQuorumDisk(context, node, cause);
 }
 
 /** A node that finds no members forms the cluster if it can get the quorum disk. */
@@ -296,7 +299,7 @@ const formRule: Rule<ServiceStartContext> = {
   conditions: {
     ...readyToStartCondition,
     ...reachesQuorumDisk,
-    'nobody owns the disk': ({ context }) =>
+    'no node owns the disk': ({ context }) =>
       checkStateHasValue(getQuorumDiskState(context).renewer, null),
     ...noReachableMemberCondition,
   },
@@ -306,14 +309,14 @@ const formRule: Rule<ServiceStartContext> = {
 export const diskOnlyQuorum: QuorumStrategy = {
   beginDecision: beginArbitration,
   formRule,
-  form(context, node, since) {
-    separateFromForcedQuorumPartition(context, node, since);
-    beginArbitration(context, node, [node], [since]);
+  form(context, node, cause) {
+    separateFromForcedQuorumPartition(context, node, cause);
+    beginArbitration(context, node, [node], [cause]);
   },
-  memberLeft(context, left, since) {
+  memberLeft(context, left, cause) {
     const members = otherAvailableMembers(context, left);
     const [leader] = members;
-    if (leader) completeQuorumDecision(context, leader, members, since);
+    if (leader) completeQuorumDecision(context, leader, members, cause);
   },
   memberResumed: () => undefined,
   nodesToStopOnDiskLoss: ({ parameters }, node) =>
@@ -336,6 +339,6 @@ export const diskWitnessProtocol: WitnessProtocol = {
   },
   holder: (context) => getQuorumDiskState(context).renewer,
   arbitratesEachTime: true,
-  beginArbitration: (context, leader, members, since) =>
-    beginArbitration(context, leader, members, [since]),
+  beginArbitration: (context, leader, members, cause) =>
+    beginArbitration(context, leader, members, [cause]),
 };

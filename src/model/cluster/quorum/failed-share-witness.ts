@@ -41,11 +41,11 @@ export function isWitnessResourceFailed({ world }: Pick<RunContext, 'world'>): C
  * Clears the witness's failed state once no member is running, so that a newly formed cluster tries
  * the file share again (assumption). A frozen node does not count as running.
  */
-export function clearWitnessFailureIfClusterDown({ world }: RunContext, since: EventId): void {
+export function clearWitnessFailureIfClusterDown({ world }: RunContext, cause: EventId): void {
   const hasRunningMember = world.nodes.some(
     ({ service, system }) =>
       system.value !== 'hung' && (service.value === 'running' || service.value === 'hung'),
   );
   if (isWitnessResourceFailed({ world }).holds && !hasRunningMember)
-    world.witnessState = { value: 'there', since };
+    world.witnessState = { value: 'there', cause };
 }

@@ -46,7 +46,7 @@ function isNodeLockedOut(plan: Plan, owner: Node, node: Node): ConditionResult {
   const peerState = peerStateOf(owner, node);
   return every(
     checkStateHasValue(peerState, 'down'),
-    conditionResultFromEvent(!owner.missing.includes(node.id), peerState.since),
+    conditionResultFromEvent(!owner.peersAwaitingRemoval.includes(node.id), peerState.cause),
   );
 }
 
@@ -68,12 +68,12 @@ export function describeWitnessLockEffect(plan: Plan): string {
 }
 
 /** Updates the share's sequence number, which makes every node outside `members` outdated. */
-function updateSequenceNumber(context: RunContext, members: readonly Node[], since: EventId): void {
+function updateSequenceNumber(context: RunContext, members: readonly Node[], cause: EventId): void {
   const { world, plan } = context;
   if (isAlwaysLocked(plan)) return;
   const owner = world.witnessHolder.value;
   if (!members.some(({ id }) => id === owner)) world.witnessLostBy = owner;
-  markNonMembersOutdated(context, members, since);
+  markNonMembersOutdated(context, members, cause);
 }
 
 interface ShareObstacle {
@@ -92,11 +92,11 @@ export function shareWitnessCheckSchedule(context: RunContext): PeriodicSchedule
 /** Holds if another node has locked the share and is able to keep the lock. */
 function isLockedByAnotherNode(context: RunContext, node: Node): ConditionResult {
   const { world, plan } = context;
-  const { value, since } = world.witnessHolder;
-  if (value === null || value === node.id) return conditionResultFromEvent(false, since);
+  const { value, cause } = world.witnessHolder;
+  if (value === null || value === node.id) return conditionResultFromEvent(false, cause);
   const holder = getById(world.nodes, value);
   return every(
-    conditionResultFromEvent(true, since),
+    conditionResultFromEvent(true, cause),
     checkStateHasValue(holder.service, 'running', 'forming'),
     checkStateHasValue(holder.system, 'up', 'shutting-down'),
     canReachWitness(plan, world, holder),
@@ -149,7 +149,7 @@ function beginShareArbitration(
   context: RunContext,
   leader: Node,
   members: readonly Node[],
-  since: EventId,
+  cause: EventId,
 ): void {
   const { world, plan, parameters } = context;
   const { witnessLockDelay } = parameters;
@@ -161,8 +161,8 @@ function beginShareArbitration(
   // A node that still believes it owns the file share witness tries to lock it immediately.
   const isAttemptingLock = members.some(({ id }) => id === world.witnessLostBy);
   const obstacle = obstacleFor(context, node, isAttemptingLock);
-  if (obstacle) return loseShareArbitration(context, node, obstacle, since);
-  const because = causeIdsOf(since, world.witnessHolder, canReachShare(node));
+  if (obstacle) return loseShareArbitration(context, node, obstacle, cause);
+  const because = causeIdsOf(cause, world.witnessHolder, canReachShare(node));
   const waitMs = witnessLockDelay + (holder ? takeoverDelayOf(context, members) : 0);
   const shareId = shareIdOf(context);
   const started = holder
@@ -180,7 +180,7 @@ function beginShareArbitration(
       );
   setMembershipProtocolStage(members, node, holder ? 'defending' : 'challenging', started);
   if (holder) updateSequenceNumber(context, members, started);
-  node.agreementSince = context.at;
+  node.membershipStageSince = context.at;
   scheduleMembershipStageEnd(
     context,
     node,
@@ -204,21 +204,21 @@ export function lockShare(
 ): EventId {
   const values = { node: node.id, disk: shareIdOf(context) };
   const reason = { because, rule: 'lock-witness' };
-  const since = context.record('quorum-reserved', node.id, values, reason);
-  updateSequenceNumber(context, members, since);
-  context.world.witnessHolder = { value: node.id, since };
-  return since;
+  const cause = context.record('quorum-reserved', node.id, values, reason);
+  updateSequenceNumber(context, members, cause);
+  context.world.witnessHolder = { value: node.id, cause };
+  return cause;
 }
 
 /** Makes a node try to lock the file share witness. On failure, its side of the cluster stops. */
 export function tryToLockShare(context: RunContext, node: Node): void {
   const obstacle = obstacleFor(context, node, true);
-  if (obstacle) return loseShareArbitration(context, node, obstacle, node.agreement.since);
+  if (obstacle) return loseShareArbitration(context, node, obstacle, node.membershipStage.cause);
   const reach = canReachWitness(context.plan, context.world, node);
-  const because = causeIdsOf(node.agreement, reach, isLockedByAnotherNode(context, node));
+  const because = causeIdsOf(node.membershipStage, reach, isLockedByAnotherNode(context, node));
   const members = regroupParticipantsOf(context, node);
-  const since = lockShare(context, node, members, because);
-  setMembershipProtocolStage(members, node, 'reserved', since);
+  const cause = lockShare(context, node, members, because);
+  setMembershipProtocolStage(members, node, 'reserved', cause);
   scheduleMembershipStageEnd(
     context,
     node,
@@ -234,7 +234,7 @@ export function endShareArbitration(context: RunContext, node: Node): void {
     checkStateHasValue(world.witnessHolder, node.id),
     canReachWitness(plan, world, node),
   );
-  const because = causeIdsOf(node.agreement, stillHoldsLock);
+  const because = causeIdsOf(node.membershipStage, stillHoldsLock);
   if (!stillHoldsLock.holds) {
     stopPartition(context, node, because);
     return;
@@ -242,14 +242,14 @@ export function endShareArbitration(context: RunContext, node: Node): void {
   const values = {
     node: node.id,
     disk: shareIdOf(context),
-    tookMs: context.at - node.agreementSince,
+    tookMs: context.at - node.membershipStageSince,
   };
-  const kind = node.agreement.value === 'reserved' ? 'quorum-taken' : 'quorum-defended';
-  const since = context.record(kind, node.id, values, { because, rule: 'keep-witness' });
+  const kind = node.membershipStage.value === 'reserved' ? 'quorum-taken' : 'quorum-defended';
+  const cause = context.record(kind, node.id, values, { because, rule: 'keep-witness' });
   const members = regroupParticipantsOf(context, node);
   // On Windows Server 2003 too, a node that was absent cannot start alone later (KB 921181).
-  if (isAlwaysLocked(plan)) markNonMembersOutdated(context, members, since);
-  completeQuorumDecision(context, node, members, since);
+  if (isAlwaysLocked(plan)) markNonMembersOutdated(context, members, cause);
+  completeQuorumDecision(context, node, members, cause);
 }
 
 /** Transfers the share from an owner that is leaving cleanly, to avoid arbitration. */
@@ -257,11 +257,11 @@ export function transferShareWitness(
   { plan, world }: RunContext,
   node: Node,
   peers: readonly Node[],
-  since: EventId,
+  cause: EventId,
 ): void {
   if (world.witnessHolder.value !== node.id) return;
   const successor = peers.find((peer) => canReachWitness(plan, world, peer).holds);
-  if (successor) world.witnessHolder = { value: successor.id, since };
+  if (successor) world.witnessHolder = { value: successor.id, cause };
 }
 
 /** The arbitration protocol for a file share or cloud witness, which a node locks. */

@@ -25,9 +25,9 @@ import { completeQuorumDecision } from './complete-quorum-decision.ts';
 
 /** True if forcing quorum would help: the cluster is down and the node is waiting for votes. */
 export function shouldOfferForceQuorum({ quorum }: Plan, { nodes }: World, id: string): boolean {
-  const { system, startsItself } = getById(nodes, id);
+  const { system, autoRestart } = getById(nodes, id);
   const usesMajorityQuorum = quorum !== null && quorum.model !== 'disk';
-  const isWaitingToStart = system.value === 'up' && startsItself.value;
+  const isWaitingToStart = system.value === 'up' && autoRestart.value;
   return (
     usesMajorityQuorum &&
     isWaitingToStart &&
@@ -77,20 +77,20 @@ export function forceQuorum(
   const forcedEventId = context.record('quorum-forced', node.id, forcedValues, actionReason);
   const values = { node: node.id, to: 'force' } as const;
   const reason = { because: [forcedEventId], rule: 'force-cluster' };
-  const since = context.record('cluster-service-started', node.id, values, reason);
-  initialiseClusterService(context, node, 'running', since);
+  const cause = context.record('cluster-service-started', node.id, values, reason);
+  initialiseClusterService(context, node, 'running', cause);
   for (const target of [node, ...others])
-    if (!target.startsItself.value) target.startsItself = { value: true, since };
+    if (!target.autoRestart.value) target.autoRestart = { value: true, cause };
   for (const other of others) other.restartBase = context.at;
   node.forced = true;
   node.forcedWith = otherIds;
   if (!isClusterDown) {
-    moveNodeToNewPartition(context, node, since);
+    moveNodeToNewPartition(context, node, cause);
     for (const group of plan.allGroups)
-      context.schedule(context.at, 'group-decides', group, node.partition);
+      context.schedule(context.at, 'group-reconcile', group, node.partition);
   }
-  holdAvailabilityGroupsOffline(context, node, since);
-  completeQuorumDecision(context, node, [node], since);
-  applyFixQuorumMode(context, node, since);
+  holdAvailabilityGroupsOffline(context, node, cause);
+  completeQuorumDecision(context, node, [node], cause);
+  applyFixQuorumMode(context, node, cause);
   return null;
 }

@@ -12,7 +12,7 @@ import { getGroupState, partitionOf, getResourceState } from '../partition.ts';
 import type { Partition, ClusterResource, ClusterGroup } from '../state.ts';
 
 /** Returns group states after a forced quorum: all offline, owned by this node where allowed. */
-function createForcedPartition(context: RunContext, node: Node, since: EventId): Partition {
+function createForcedPartition(context: RunContext, node: Node, cause: EventId): Partition {
   const { plan, world } = context;
   return {
     groups: plan.allGroups.map((group): ClusterGroup => {
@@ -20,16 +20,16 @@ function createForcedPartition(context: RunContext, node: Node, since: EventId):
       const canOwnGroup = isPossibleOwner(context, group, node).holds;
       return {
         ...before,
-        owner: canOwnGroup ? { value: node.id, since } : before.owner,
-        desiredState: { value: 'online', since },
-        movingTo: { value: null, since },
+        owner: canOwnGroup ? { value: node.id, cause } : before.owner,
+        desiredState: { value: 'online', cause },
+        movingTo: { value: null, cause },
         failovers: [],
         leftOfflineBy: [],
       };
     }),
     resources: world.resources.map((resource): ClusterResource => ({
       ...resource,
-      state: { value: 'offline', since },
+      state: { value: 'offline', cause },
       stateSince: context.at,
       preparing: false,
       obstacle: null,
@@ -39,9 +39,9 @@ function createForcedPartition(context: RunContext, node: Node, since: EventId):
 }
 
 /** Splits a node off into a separate cluster, with its own record of group owners and states. */
-export function moveNodeToNewPartition(context: RunContext, node: Node, since: EventId): void {
+export function moveNodeToNewPartition(context: RunContext, node: Node, cause: EventId): void {
   const { world } = context;
-  const partitions = [...world.partitions, createForcedPartition(context, node, since)];
+  const partitions = [...world.partitions, createForcedPartition(context, node, cause)];
   updateState(world, { partitions });
   node.partition = partitions.length;
 }
@@ -50,19 +50,19 @@ export function moveNodeToNewPartition(context: RunContext, node: Node, since: E
 export function separateFromForcedQuorumPartition(
   context: RunContext,
   node: Node,
-  since: EventId,
+  cause: EventId,
 ): void {
   const isMainPartitionForced = otherNodesOf(context, node).some(
     (other) => other.forced && other.partition === 0,
   );
-  if (isMainPartitionForced) moveNodeToNewPartition(context, node, since);
+  if (isMainPartitionForced) moveNodeToNewPartition(context, node, cause);
 }
 
 /** Makes the forced-quorum cluster the main one (index 0) once the original cluster has stopped. */
 export function makeForcedQuorumPartitionPrimary(
   context: RunContext,
   stoppedPartition: number,
-  since: EventId,
+  cause: EventId,
 ): void {
   const { world, plan } = context;
   const isAlive = (partition: number): boolean =>
@@ -85,9 +85,9 @@ export function makeForcedQuorumPartitionPrimary(
   }
   for (const node of world.nodes) if (node.partition === survivor) node.partition = 0;
   for (const group of plan.allGroups) {
-    retryFailedGroup(getGroupContext(context, group), since);
-    context.cancel('group-decides', group, survivor);
-    context.schedule(context.at, 'group-decides', group);
+    retryFailedGroup(getGroupContext(context, group), cause);
+    context.cancel('group-reconcile', group, survivor);
+    context.schedule(context.at, 'group-reconcile', group);
   }
   const updatedPartitions = world.partitions.map((partition, index) =>
     index + 1 === survivor ? emptyPartition(partition) : partition,
@@ -96,13 +96,13 @@ export function makeForcedQuorumPartitionPrimary(
 }
 
 /** Retries a group that failed because the other side of the split held its disks (assumption). */
-function retryFailedGroup(groupContext: GroupContext, since: EventId): void {
+function retryFailedGroup(groupContext: GroupContext, cause: EventId): void {
   const { group, state, partitionState } = groupContext;
   if (state.desiredState.value !== 'failed' || isGroupOnIneligibleNode(groupContext).holds) return;
-  state.desiredState = { value: 'online', since };
+  state.desiredState = { value: 'online', cause };
   state.failovers = [];
   for (const resource of group.resources)
-    resetResourceFailures(getResourceState(partitionState, resource), since);
+    resetResourceFailures(getResourceState(partitionState, resource), cause);
 }
 
 /** Returns an all-offline cluster state, used as a placeholder to keep array indexes stable. */

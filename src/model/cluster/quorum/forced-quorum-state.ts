@@ -28,14 +28,14 @@ export function usesFixQuorumSwitch({ scenario, quorum }: Plan): boolean {
 export function holdAvailabilityGroupsOffline(
   context: RunContext,
   node: Node,
-  since: EventId,
+  cause: EventId,
 ): void {
   const view = partitionOf(context.world, node.partition);
   for (const group of context.plan.allGroups) {
     if (group.resources.every(({ type }) => type !== 'availability-group')) continue;
     const state = getGroupState(view, group);
-    state.desiredState = { value: 'offline', since };
-    state.awaitsForce = true;
+    state.desiredState = { value: 'offline', cause };
+    state.needsForcedFailover = true;
   }
 }
 
@@ -43,10 +43,10 @@ export function holdAvailabilityGroupsOffline(
  * After a start with /fixquorum, only the cluster IP address and name come online. Everything else
  * stays offline until an administrator brings it online (KB 258078).
  */
-export function applyFixQuorumMode(context: RunContext, node: Node, since: EventId): void {
+export function applyFixQuorumMode(context: RunContext, node: Node, cause: EventId): void {
   if (!usesFixQuorumSwitch(context.plan)) return;
   const view = partitionOf(context.world, node.partition);
-  node.fixedBy = since;
+  node.fixQuorumEventId = cause;
   const quorum = getQuorumConfig(context.plan);
   const disk = getOrThrow(context.plan.resourceOfDisk, quorum.disk ?? '');
   const otherGroups = context.plan.allGroups.filter((group) => group !== quorum.group);
@@ -55,18 +55,18 @@ export function applyFixQuorumMode(context: RunContext, node: Node, since: Event
     ...otherGroups.map((group) => getGroupState(view, group)),
     getResourceState(view, disk),
   ])
-    if (state.desiredState.value !== 'offline') state.desiredState = { value: 'offline', since };
+    if (state.desiredState.value !== 'offline') state.desiredState = { value: 'offline', cause };
 }
 
 /** Undoes /fixquorum once the cluster service has stopped, so that its next start is normal. */
 export function clearFixQuorumMode(context: RunContext): void {
   for (const node of context.world.nodes) {
-    const { fixedBy, service } = node;
-    if (fixedBy === null || service.value !== 'stopped') continue;
-    node.fixedBy = null;
+    const { fixQuorumEventId, service } = node;
+    if (fixQuorumEventId === null || service.value !== 'stopped') continue;
+    node.fixQuorumEventId = null;
     const { groups, resources } = partitionOf(context.world, node.partition);
     for (const state of [...groups, ...resources])
-      if (state.desiredState.since === fixedBy)
-        state.desiredState = { value: 'online', since: service.since };
+      if (state.desiredState.cause === fixQuorumEventId)
+        state.desiredState = { value: 'online', cause: service.cause };
   }
 }

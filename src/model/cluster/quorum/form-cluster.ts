@@ -34,11 +34,11 @@ import { getWitnessProtocol } from './witnesses.ts';
  * vote would form a cluster that loses quorum straight away, and does so again after every restart.
  */
 function isReadyToFormWith(context: RunContext, node: Node, other: Node): ConditionResult {
-  const { service, startsItself } = other;
+  const { service, autoRestart } = other;
   return every(
     checkStateHasValue(other.system, 'up'),
     checkStateHasValue(service, 'stopped', 'forming'),
-    checkStateHasValue(startsItself, true),
+    checkStateHasValue(autoRestart, true),
     canServicesCommunicate(context, node, other),
     canLogOn(context.world, other.id, other.id),
     not(isNodeEvictedByPeer(other, node)),
@@ -86,9 +86,9 @@ export const formMajorityClusterRule: Rule<ServiceStartContext> = {
   conditions: {
     ...readyToStartCondition,
     ...noReachableMemberCondition,
-    'enough votes stand ready': ({ context, node }) =>
+    'enough voters are ready': ({ context, node }) =>
       every(not(isPeerFormingCluster(context, node)), hasVotesToFormCluster(context, node)),
-    'one of them has the newest configuration': ({ context, node }) =>
+    'a ready node has the newest configuration': ({ context, node }) =>
       hasCurrentConfiguration(context, [node, ...peersReadyToFormCluster(context, node)]),
   },
 };

@@ -30,32 +30,34 @@ import {
 import { getWitnessProtocol } from './witnesses.ts';
 
 /** True if the node leads a quorum decision that has counted the votes but is not yet final. */
-function isSettlingVotes({ agreement, leader, id }: Node): boolean {
-  return leader === id && agreement.value !== 'settled' && agreement.value !== 'regrouping';
+function isSettlingVotes({ membershipStage, leader, id }: Node): boolean {
+  return (
+    leader === id && membershipStage.value !== 'settled' && membershipStage.value !== 'regrouping'
+  );
 }
 
 /** Recounts the votes if a member whose vote was needed leaves before quorum is confirmed. */
-function recountAfterDeparture(context: RunContext, departedNode: Node, since: EventId): void {
+function recountAfterDeparture(context: RunContext, departedNode: Node, cause: EventId): void {
   for (const leader of getResponsiveMembers(context, departedNode.partition).filter(
     isSettlingVotes,
   )) {
     const members = regroupParticipantsOf(context, leader);
-    const isArbitrating = leader.agreement.value !== 'counting';
+    const isArbitrating = leader.membershipStage.value !== 'counting';
     const hasMajority = isMajority(context, members, isArbitrating);
     if (hasMajority || hasForcedQuorum(members)) continue;
-    context.cancel(leader.step, leader);
-    countVotes(context, leader, members, [since, ...causeEventsOfAbsentNodes(context, members)]);
+    context.cancel(leader.stageTask, leader);
+    countVotes(context, leader, members, [cause, ...causeEventsOfAbsentNodes(context, members)]);
   }
 }
 
 /** Forms the cluster, after arbitrating for a disk witness or for a needed file share vote. */
-function formMajorityCluster(context: RunContext, node: Node, since: EventId): void {
+function formMajorityCluster(context: RunContext, node: Node, cause: EventId): void {
   const { plan, world } = context;
-  separateFromForcedQuorumPartition(context, node, since);
+  separateFromForcedQuorumPartition(context, node, cause);
   const readyPeers = peersReadyToFormCluster(context, node);
   const formingNodes = [node, ...readyPeers];
   const hasMajority = isMajority(context, formingNodes);
-  const because = causeIdsOf(since, hasVotesToFormCluster(context, node));
+  const because = causeIdsOf(cause, hasVotesToFormCluster(context, node));
   const countEventId = recordVoteCount(
     context,
     node,
@@ -67,11 +69,11 @@ function formMajorityCluster(context: RunContext, node: Node, since: EventId): v
   if (witness?.arbitratesEachTime) {
     const disk = getQuorumDiskState(context);
     if (canReachDisk(plan, world, node, disk).holds)
-      return witness.beginArbitration(context, node, [node], since);
+      return witness.beginArbitration(context, node, [node], cause);
   }
   if (witness && !hasMajority) return witness.beginArbitration(context, node, [node], countEventId);
   if (plan.scenario.witness && witness?.votesFor(context, node).holds)
-    world.witnessHolder = { value: node.id, since: countEventId };
+    world.witnessHolder = { value: node.id, cause: countEventId };
   // After a quick restart, an unreachable part of the cluster may still count these nodes' votes.
   if (getResponsiveMembers(context, node.partition).length > 0)
     return waitForMinorityToStop(
@@ -81,7 +83,7 @@ function formMajorityCluster(context: RunContext, node: Node, since: EventId): v
       countEventId,
       takeoverDelayOf(context, formingNodes),
     );
-  node.agreement = { value: 'counting', since: countEventId };
+  node.membershipStage = { value: 'counting', cause: countEventId };
   completeQuorumDecision(context, node, [node], countEventId);
 }
 
@@ -90,21 +92,21 @@ export const majorityQuorum: QuorumStrategy = {
   beginDecision: countVotes,
   formRule: formMajorityClusterRule,
   form: formMajorityCluster,
-  memberLeft(context, departedNode, since) {
-    recountAfterDeparture(context, departedNode, since);
+  memberLeft(context, departedNode, cause) {
+    recountAfterDeparture(context, departedNode, cause);
     const members = otherAvailableMembers(context, departedNode);
     const [leader] = members;
     if (!leader) return;
     const lacksMajority = !isMajority(context, members);
     const mustArbitrate = lacksMajority && getWitnessProtocol(context)?.arbitratesEachTime;
     if (!mustArbitrate && hasQuorumVotes(context, members))
-      completeQuorumDecision(context, leader, members, since);
+      completeQuorumDecision(context, leader, members, cause);
     else
-      countVotes(context, leader, members, [since, ...causeEventsOfAbsentNodes(context, members)]);
+      countVotes(context, leader, members, [cause, ...causeEventsOfAbsentNodes(context, members)]);
   },
   memberResumed(context, node) {
     recheckShareAfterHang(context, node);
-    context.schedule(context.at + context.parameters.joinDuration, 'votes-awaited', node);
+    context.schedule(context.at + context.parameters.joinDuration, 'voter-join-check', node);
   },
   nodesToStopOnDiskLoss(context, node) {
     const members = membershipViewOfNode(context, node);

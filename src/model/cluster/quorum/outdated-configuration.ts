@@ -10,10 +10,10 @@ import type { Node, RunContext } from '../../subsystem.ts';
 import { witnessTypeOf } from '../../core/witnesses/index.ts';
 
 /** Marks the configuration of every absent node as outdated (KB 947713). */
-export function markAbsentNodesOutdated(context: RunContext, since: EventId): void {
+export function markAbsentNodesOutdated(context: RunContext, cause: EventId): void {
   const isMember = ({ service: { value } }: Node): boolean =>
     value === 'running' || value === 'hung';
-  markNonMembersOutdated(context, context.world.nodes.filter(isMember), since);
+  markNonMembersOutdated(context, context.world.nodes.filter(isMember), cause);
 }
 
 /**
@@ -23,16 +23,16 @@ export function markAbsentNodesOutdated(context: RunContext, since: EventId): vo
 export function markNonMembersOutdated(
   { world }: RunContext,
   members: readonly Node[],
-  since: EventId,
+  cause: EventId,
 ): void {
   if (members.every(({ configuration }) => configuration.value === 'old')) return;
   for (const node of world.nodes)
     if (!members.includes(node) && node.configuration.value === 'newest')
-      node.configuration = { value: 'old', since };
+      node.configuration = { value: 'old', cause };
 }
 
-export function markConfigurationCurrent(node: Node, since: EventId): void {
-  if (node.configuration.value === 'old') node.configuration = { value: 'newest', since };
+export function markConfigurationCurrent(node: Node, cause: EventId): void {
+  if (node.configuration.value === 'old') node.configuration = { value: 'newest', cause };
 }
 
 /** True if the cluster has a witness that stores no copy of the configuration (KB 947713). */

@@ -20,7 +20,7 @@ export function recalculateVotes(context: RunContext, node: Node, leaving?: Node
   const { plan, world, at, parameters } = context;
   if (!usesDynamicQuorum(plan) || !isServiceResponsive(node)) return;
   const members = membershipViewOfNode(context, node);
-  const isUnsettled = members.some(({ agreement }) => agreement.value !== 'settled');
+  const isUnsettled = members.some(({ membershipStage }) => membershipStage.value !== 'settled');
   if (isUnsettled || hasForcedQuorum(members) || !hasQuorumVotes(context, members)) return;
   // The update must reach every member, so wait until an unreachable one returns or is removed.
   if (!canReachAllMembers(context, node)) {
@@ -39,11 +39,11 @@ export function recalculateVotes(context: RunContext, node: Node, leaving?: Node
   const newVoters = dynamicQuorumVoters(plan, nodes, witness);
   for (const member of members) member.knownVoters = newVoters;
   if (newVoters.join() === voters.value.join()) return;
-  const leavingCause = leaving?.leaving.since ?? [];
+  const leavingCause = leaving?.leaving.cause ?? [];
   const because = causeIdsOf(voters, membershipViewCauseIds(node), witnessState, leavingCause);
   const reason = { because, rule: 'count-again' };
   const recipient = leaving && newVoters.find((id) => !voters.value.includes(id));
-  const since = recipient
+  const cause = recipient
     ? context.record('vote-moved', recipient, { from: node.id, to: recipient }, reason)
     : context.record(
         'votes-counted-again',
@@ -51,5 +51,5 @@ export function recalculateVotes(context: RunContext, node: Node, leaving?: Node
         { nodes: nodes.join(' '), voters: newVoters.join(' ') },
         reason,
       );
-  world.voters = { value: newVoters, since };
+  world.voters = { value: newVoters, cause };
 }

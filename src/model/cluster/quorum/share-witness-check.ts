@@ -51,14 +51,14 @@ function scheduleShareCheck(context: RunContext, node: Node): void {
 }
 
 function lacksRequiredShare(context: RunContext, node: Node): boolean {
-  const { agreement } = node;
+  const { membershipStage } = node;
   const members = membershipViewOfNode(context, node);
   const { value: holder } = context.world.witnessHolder;
   const joining = context.world.nodes.filter((node) => node.service.value === 'joining');
   const isHeldByMember = members.some(({ id }) => id === holder);
   return (
     isServiceResponsive(node) &&
-    agreement.value === 'settled' &&
+    membershipStage.value === 'settled' &&
     !hasForcedQuorum(members) &&
     needsWitnessVoteForMajority(context, [...members, ...joining]) &&
     !(isHeldByMember && canReachWitness(context.plan, context.world, node).holds)
@@ -84,7 +84,7 @@ function canEndForcedQuorum(context: RunContext, node: Node): boolean {
     canReachAllMembers(context, node) &&
     world.nodes.every((peer) =>
       members.includes(peer)
-        ? peer.agreement.value === 'settled' && peer.evicted.value.length === 0
+        ? peer.membershipStage.value === 'settled' && peer.evicted.value.length === 0
         : peer.service.value === 'stopped',
     )
   );
@@ -100,7 +100,7 @@ export function checkShareWitness(context: RunContext, node: Node): void {
     world.witnessState,
     membershipViewCauseIds(node),
     node.system,
-    world.nodes.map(({ service }) => service.since),
+    world.nodes.map(({ service }) => service.cause),
   );
   for (const member of members) member.forced = false;
   lockShare(context, node, members, because);
@@ -111,7 +111,7 @@ export function checkShareWitness(context: RunContext, node: Node): void {
 function stopIfRequiredShareLost(context: RunContext, node: Node): void {
   if (!lacksRequiredShare(context, node)) return;
   const reach = canReachWitness(context.plan, context.world, node);
-  const { since } = context.world.witnessHolder;
-  const because = causeIdsOf(reach, membershipViewCauseIds(node), since, node.system);
+  const { cause } = context.world.witnessHolder;
+  const because = causeIdsOf(reach, membershipViewCauseIds(node), cause, node.system);
   stopClusterServices(context, membershipViewOfNode(context, node), 'quorum-lost', because);
 }

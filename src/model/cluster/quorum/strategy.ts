@@ -19,10 +19,10 @@ export interface QuorumStrategy {
   ) => void;
   /** The rule under which a node that finds no members may form a cluster. */
   readonly formRule: Rule<ServiceStartContext>;
-  /** Forms the cluster. `since` is the event in which the cluster service started. */
-  readonly form: (context: RunContext, node: Node, since: EventId) => void;
+  /** Forms the cluster. `cause` is the event in which the cluster service started. */
+  readonly form: (context: RunContext, node: Node, cause: EventId) => void;
   /** Called when a member has announced that it is leaving, so no failure detection is needed. */
-  readonly memberLeft: (context: RunContext, departedNode: Node, since: EventId) => void;
+  readonly memberLeft: (context: RunContext, departedNode: Node, cause: EventId) => void;
   /** Called when a hung node resumes. It may have lost quorum in the meantime. */
   readonly memberResumed: (context: RunContext, node: Node) => void;
   /** Returns the nodes that must stop when `node` loses the quorum disk, or null if none must. */
@@ -47,13 +47,13 @@ export interface WitnessProtocol {
     context: RunContext,
     leader: Node,
     members: readonly Node[],
-    since: EventId,
+    cause: EventId,
   ) => void;
 }
 
 /** Returns the other responsive cluster nodes that are not in a regroup or quorum decision. */
 export function otherAvailableMembers(context: RunContext, departedNode: Node): readonly Node[] {
   return getResponsiveMembers(context, departedNode.partition).filter(
-    (node) => node !== departedNode && node.agreement.value === 'settled',
+    (node) => node !== departedNode && node.membershipStage.value === 'settled',
   );
 }

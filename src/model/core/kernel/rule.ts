@@ -4,7 +4,7 @@ import { getOrThrow } from './lookup.ts';
 /** The result of a condition: whether it holds, and the events that caused that result. */
 export interface ConditionResult {
   readonly holds: boolean;
-  /** The events that caused the result. */
+  /** The IDs of the events that caused the result. */
   readonly since: readonly EventId[];
   /** A sentence that explains why the condition does not hold. Can be empty. */
   readonly why: string;
@@ -35,8 +35,8 @@ export function evaluateRule<Subject>(rule: Rule<Subject>, subject: Subject): Ru
   return { holds: true, because: causeIdsOf(combined) };
 }
 
-/** A cause of an event: an event ID, or an object that carries event IDs in `since`. */
-type SingleCause = EventId | { readonly since: EventId | readonly EventId[] };
+/** A cause of an event: an event ID, or a piece of state with its cause, or a condition's result. */
+type SingleCause = EventId | { readonly cause: EventId } | Pick<ConditionResult, 'since'>;
 
 export type Cause = SingleCause | readonly SingleCause[];
 
@@ -51,7 +51,7 @@ export function causeIdsOf(...causes: readonly Cause[]): readonly EventId[] {
 function addCause(ids: EventId[], cause: Cause): void {
   if (typeof cause === 'number') insertId(ids, cause);
   else if (isList(cause)) for (const part of cause) addCause(ids, part);
-  else addCause(ids, cause.since);
+  else addCause(ids, 'cause' in cause ? cause.cause : cause.since);
 }
 
 const isList: (cause: Cause) => cause is readonly SingleCause[] = Array.isArray;
@@ -66,10 +66,10 @@ function insertId(ids: EventId[], id: EventId): void {
 
 export function conditionResult(
   holds: boolean,
-  since: readonly EventId[],
+  causes: readonly EventId[],
   why = '',
 ): ConditionResult {
-  return { holds, since, why };
+  return { holds, since: causes, why };
 }
 
 /** Constant condition results that have no causes. */
@@ -77,25 +77,25 @@ export const CONDITION_MET = conditionResult(true, []);
 export const CONDITION_NOT_MET = conditionResult(false, []);
 
 /** Creates a condition result that is caused by a single event. */
-export function conditionResultFromEvent(holds: boolean, since: EventId): ConditionResult {
-  return since === INITIAL_EVENT_ID
+export function conditionResultFromEvent(holds: boolean, cause: EventId): ConditionResult {
+  return cause === INITIAL_EVENT_ID
     ? holds
       ? CONDITION_MET
       : CONDITION_NOT_MET
-    : conditionResult(holds, [since]);
+    : conditionResult(holds, [cause]);
 }
 
-/** Holds if `since` is null. Otherwise fails, with the event `since` as the cause. */
-export function conditionMetUnlessBlocked(since: EventId | null): ConditionResult {
-  return since === null ? CONDITION_MET : conditionResultFromEvent(false, since);
+/** Holds if there is no blocking event. Otherwise fails, with that event as the cause. */
+export function conditionMetUnlessBlocked(cause: EventId | null): ConditionResult {
+  return cause === null ? CONDITION_MET : conditionResultFromEvent(false, cause);
 }
 
 /** Holds if a piece of simulation state (a `ValueWithCause`) has one of the given values. */
 export function checkStateHasValue<Value extends string | boolean | null>(
-  { value, since }: ValueWithCause<Value>,
+  { value, cause }: ValueWithCause<Value>,
   ...values: readonly Value[]
 ): ConditionResult {
-  return conditionResultFromEvent(values.includes(value), since);
+  return conditionResultFromEvent(values.includes(value), cause);
 }
 
 /** Negates a condition result and keeps its causes. */
@@ -111,8 +111,8 @@ export function withFailureReason(result: ConditionResult, why: string): Conditi
 /** Holds if all results hold. Otherwise returns the first failed result. */
 export function every(...results: readonly ConditionResult[]): ConditionResult {
   for (const result of results) if (!result.holds) return result;
-  const since = joinCauses(results);
-  return since.length === 0 ? CONDITION_MET : conditionResult(true, since);
+  const causes = joinCauses(results);
+  return causes.length === 0 ? CONDITION_MET : conditionResult(true, causes);
 }
 
 /** Concatenates the causing event IDs of several results. Avoids allocating when it can. */

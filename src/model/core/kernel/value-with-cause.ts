@@ -7,10 +7,10 @@ export const INITIAL_EVENT_ID: EventId = -1;
 /** A piece of simulation state, with the ID of the event that last set it. */
 export interface ValueWithCause<Value> {
   readonly value: Value;
-  /** The event that last set the value. It is an event ID, not a time. */
-  readonly since: EventId;
+  /** The event that last set the value. */
+  readonly cause: EventId;
 }
 
 export function initialValueWithoutCause<Value>(value: Value): ValueWithCause<Value> {
-  return { value, since: INITIAL_EVENT_ID };
+  return { value, cause: INITIAL_EVENT_ID };
 }

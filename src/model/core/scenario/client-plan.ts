@@ -7,7 +7,7 @@ import type { Scenario } from './types.ts';
 export interface RetrySchedule {
   readonly period: Milliseconds;
   /** The offset of each client within the retry period. */
-  readonly places: readonly Milliseconds[];
+  readonly offsets: readonly Milliseconds[];
 }
 
 /** Precomputed data about the clients and mail of a scenario's client-facing group. */
@@ -15,12 +15,12 @@ export interface ClientWorkloadConfig {
   /** The time within its retry period at which each client tries to reconnect. */
   readonly clientOffsets: readonly Milliseconds[];
   /** The clients grouped by retry period. */
-  readonly clientRhythms: readonly RetrySchedule[];
+  readonly retrySchedules: readonly RetrySchedule[];
   /** The time within the message period at which each incoming email arrives. */
   readonly messageOffset: Milliseconds;
   readonly queueOffset: Milliseconds;
   /** The resources that must respond before a client can reach any database. */
-  readonly answering: readonly ResolvedResource[];
+  readonly requiredResources: readonly ResolvedResource[];
   /** The mailbox databases that clients use. */
   readonly databases: readonly ResolvedResource[];
 }
@@ -41,9 +41,9 @@ function retrySchedulesIn(
   const sorted = (values: readonly Milliseconds[]): Milliseconds[] =>
     values.toSorted((a, b) => a - b);
   return [
-    { period: webRetryPeriod, places: sorted(offsets.slice(0, webAccessClients)) },
-    { period: clientRetryPeriod, places: sorted(offsets.slice(webAccessClients)) },
-  ].filter(({ places }) => places.length > 0);
+    { period: webRetryPeriod, offsets: sorted(offsets.slice(0, webAccessClients)) },
+    { period: clientRetryPeriod, offsets: sorted(offsets.slice(webAccessClients)) },
+  ].filter((schedule) => schedule.offsets.length > 0);
 }
 
 /**
@@ -54,13 +54,13 @@ function clientFacingResourcesIn({
   resources,
 }: ResolvedResourceGroup): readonly ResolvedResource[] {
   const hasMailboxes = resources.some(({ type }) => type === 'mailbox-database');
-  return resources.filter(({ type, number }) =>
+  return resources.filter(({ type, index }) =>
     type === 'ip-address'
       ? !resources.some(
           (networkName) =>
             networkName.type === 'network-name' &&
             networkName.dependsOnAny &&
-            networkName.providers.includes(number),
+            networkName.providers.includes(index),
         )
       : !hasMailboxes || type === 'network-name' || type === 'information-store',
   );
@@ -74,10 +74,10 @@ export function buildClientWorkloadConfig(
   const clientOffsets = clientOffsetsIn(scenario);
   return {
     clientOffsets,
-    clientRhythms: retrySchedulesIn(scenario, clientOffsets),
+    retrySchedules: retrySchedulesIn(scenario, clientOffsets),
     messageOffset: seededRandomStartOffset(seed, 'message', subject.id, parameters.messagePeriod),
     queueOffset: seededRandomStartOffset(seed, 'queue', subject.id, parameters.queueRetryPeriod),
-    answering: clientFacingResourcesIn(subject),
+    requiredResources: clientFacingResourcesIn(subject),
     databases: subject.resources.filter(({ type }) => type === 'mailbox-database'),
   };
 }

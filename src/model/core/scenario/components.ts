@@ -27,9 +27,9 @@ export type ClusterComponentKind =
 export interface ScheduledTaskTarget {
   readonly id: string;
   /** The component's position in the scenario file, used to order tasks that are due together. */
-  readonly place: number;
+  readonly fileOrder: number;
   /** The component's index among those of the same kind, used to look up its state. */
-  readonly number: number;
+  readonly index: number;
 }
 
 export interface ClusterComponent extends ScheduledTaskTarget {
@@ -101,7 +101,7 @@ export function listClusterComponents(scenario: Scenario): ClusterComponent[] {
   ): [string, ClusterComponentKind][] => ids.map((id) => [id, kind]);
   const idsOf = (list: readonly { readonly id: string }[]): string[] => list.map(({ id }) => id);
   const counts: Partial<Record<ClusterComponentKind, number>> = {};
-  const nextNumberOf = (kind: ClusterComponentKind): number =>
+  const nextIndexOf = (kind: ClusterComponentKind): number =>
     (counts[kind] = (counts[kind] ?? -1) + 1);
   return [
     ...withKind('node', idsOf(nodes)),
@@ -144,7 +144,7 @@ export function listClusterComponents(scenario: Scenario): ClusterComponent[] {
       ),
     ),
     ...withKind('database', idsOf(databases)),
-  ].map(([id, kind], place) => ({ id, kind, place, number: nextNumberOf(kind) }));
+  ].map(([id, kind], fileOrder) => ({ id, kind, fileOrder, index: nextIndexOf(kind) }));
 }
 
 export function componentsById(scenario: Scenario): Readonly<Record<string, ClusterComponent>> {

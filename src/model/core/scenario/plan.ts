@@ -22,7 +22,7 @@ import { usesQuorumDisk, witnessTypeOf } from '../witnesses/index.ts';
 /** A one-way heartbeat connection on which `node` listens to `peer` over one network. */
 export interface HeartbeatLink {
   /** The index of this link's state in `World.heartbeatLinks`. */
-  readonly number: number;
+  readonly index: number;
   readonly node: string;
   readonly peer: string;
   /** The index of the receiving node. */
@@ -30,7 +30,7 @@ export interface HeartbeatLink {
   readonly sender: number;
   readonly network: string;
   /** The index of the network among those that carry heartbeats. */
-  readonly networkNumber: number;
+  readonly networkIndex: number;
   /** The interface that sends the heartbeats, such as `NODE2.private`. */
   readonly senderInterface: ClusterComponent;
   readonly acrossSubnets: boolean;
@@ -88,18 +88,18 @@ export interface Plan
   readonly nodeOf: Readonly<Record<string, NodeDefinition>>;
   readonly diskOf: Readonly<Record<string, DiskDefinition>>;
   readonly internalNetworks: readonly string[];
-  /** All heartbeat links, indexed by their `number`. */
+  /** All heartbeat links, indexed by their `index`. */
   readonly heartbeatLinks: readonly HeartbeatLink[];
   /** The kinds of heartbeat link in use: false for same-subnet, true for cross-subnet. */
-  readonly distances: readonly boolean[];
+  readonly heartbeatLinkKinds: readonly boolean[];
   /** Every ordered pair of different nodes, in file order. */
   readonly pairs: readonly HeartbeatPair[];
   /** Node pairs by receiving node's index. */
-  readonly pairsOf: readonly (readonly HeartbeatPair[])[];
+  readonly pairsByReceiver: readonly (readonly HeartbeatPair[])[];
   /** Node pairs by sending node's index. */
-  readonly pairsHearing: readonly (readonly HeartbeatPair[])[];
+  readonly pairsBySender: readonly (readonly HeartbeatPair[])[];
   /** For each node index, the node pairs in which it either receives or sends heartbeats. */
-  readonly pairsAround: readonly (readonly HeartbeatPair[])[];
+  readonly pairsByNode: readonly (readonly HeartbeatPair[])[];
   /** Interface IDs such as `NODE1.public`, by network and then by node index. */
   readonly interfaceIds: Readonly<Record<string, readonly string[]>>;
   /** The cables and switches of each network interface, keyed by interface ID. */
@@ -109,7 +109,7 @@ export interface Plan
   /** By disk index: the index of the storage array that contains the disk. */
   readonly arrayOf: readonly number[];
   /** By disk index: the index of the only node that can access the disk, or -1 if it is shared. */
-  readonly homeOf: readonly number[];
+  readonly localNodeOf: readonly number[];
   /** The power feeds of each node, switch and array. With none, the device always has power. */
   readonly feedsOf: Readonly<Record<string, readonly string[]>>;
   /** The time within the heartbeat period at which each interface sends its heartbeat. */
@@ -120,9 +120,9 @@ export interface Plan
   /** The quorum configuration, or null for a standalone server. */
   readonly quorum: QuorumConfig | null;
   /** The databases of a database availability group, each of which fails over independently. */
-  readonly movingDatabases: readonly ClusterComponent[];
+  readonly dagDatabases: readonly ClusterComponent[];
   /** The client-facing group, whose availability and owner are measured. */
-  readonly subject: ResolvedResourceGroup;
+  readonly mainGroup: ResolvedResourceGroup;
 }
 
 /** Returns the quorum configuration. Throws for a standalone server. */
@@ -165,7 +165,7 @@ function heartbeatLinksIn(
   parts: Plan['parts'],
 ): readonly HeartbeatLink[] {
   const heartbeatLinks = nodes.flatMap((peer, sender) =>
-    networks.flatMap((network, networkNumber) =>
+    networks.flatMap((network, networkIndex) =>
       nodes.flatMap((node, receiver) =>
         receiver === sender
           ? []
@@ -175,14 +175,14 @@ function heartbeatLinksIn(
               receiver,
               sender,
               network,
-              networkNumber,
+              networkIndex,
               senderInterface: getOrThrow(parts, cableId(peer.id, network)),
               acrossSubnets: node.subnet !== peer.subnet,
             },
       ),
     ),
   );
-  return heartbeatLinks.map((link, number) => ({ number, ...link }));
+  return heartbeatLinks.map((link, index) => ({ index, ...link }));
 }
 
 function pairsIn(
@@ -240,7 +240,7 @@ export function planOf(scenario: Scenario): Plan {
   const { nodes, networks, disks, seed, parameters, switches, arrays, witness } = scenario;
   const parts = componentsById(scenario);
   const groupConfig = buildResourceGroupConfig(scenario, parts);
-  const subject = getOrThrow(groupConfig.groups, scenario.subject);
+  const mainGroup = getOrThrow(groupConfig.groups, scenario.subject);
   const nodeIds = nodes.map(({ id }) => id);
   const internalNetworks = networks
     .filter(({ role }) => role === 'internal' || role === 'mixed')
@@ -253,7 +253,7 @@ export function planOf(scenario: Scenario): Plan {
     recordFromKeys(ids, (id) => seededRandomStartOffset(seed, process, id, period));
   return {
     ...groupConfig,
-    ...buildClientWorkloadConfig(scenario, subject),
+    ...buildClientWorkloadConfig(scenario, mainGroup),
     ...buildSiteTopology(scenario),
     scenario,
     parts,
@@ -262,11 +262,11 @@ export function planOf(scenario: Scenario): Plan {
     diskOf: indexById(disks),
     internalNetworks,
     heartbeatLinks,
-    distances: [...new Set(heartbeatLinks.map(({ acrossSubnets }) => acrossSubnets))],
+    heartbeatLinkKinds: [...new Set(heartbeatLinks.map(({ acrossSubnets }) => acrossSubnets))],
     pairs,
-    pairsOf: pairsWhere(({ receiver }, node) => receiver === node),
-    pairsHearing: pairsWhere(({ sender }, node) => sender === node),
-    pairsAround: pairsWhere(({ receiver, sender }, node) => receiver === node || sender === node),
+    pairsByReceiver: pairsWhere(({ receiver }, node) => receiver === node),
+    pairsBySender: pairsWhere(({ sender }, node) => sender === node),
+    pairsByNode: pairsWhere(({ receiver, sender }, node) => receiver === node || sender === node),
     interfaceIds: recordFromKeys(
       networks.map(({ id }) => id),
       (network) => nodeIds.map((node) => getOrThrow(parts, cableId(node, network)).id),
@@ -276,7 +276,7 @@ export function planOf(scenario: Scenario): Plan {
     arrayOf: disks.map((disk) =>
       arrays.findIndex(({ id }) => id === (disk.array ?? arrays[0]?.id)),
     ),
-    homeOf: disks.map((disk) => {
+    localNodeOf: disks.map((disk) => {
       const array = arrays.find(({ id }) => id === disk.array) ?? arrays[0];
       return nodes.findIndex(({ id }) => id === array?.node);
     }),
@@ -299,12 +299,12 @@ export function planOf(scenario: Scenario): Plan {
       parameters.looksAlivePollPeriod,
     ),
     quorum: findQuorum(scenario, groupConfig.allGroups),
-    movingDatabases: scenario.databases.map(({ id }) => getOrThrow(parts, id)),
-    subject,
+    dagDatabases: scenario.databases.map(({ id }) => getOrThrow(parts, id)),
+    mainGroup,
     ...buildReplicationConfig(scenario, parts, groupConfig),
   };
 }
 
 /** True if the scenario uses this server's power failure to simulate the destruction of its site. */
-export const standsForSite = ({ scenario, subject }: Plan, node: string): boolean =>
-  scenario.parameters.queueIsLostWithServer === 1 && node === subject.owner;
+export const representsSite = ({ scenario, mainGroup }: Plan, node: string): boolean =>
+  scenario.parameters.queueIsLostWithServer === 1 && node === mainGroup.owner;

@@ -10,33 +10,33 @@ export interface ReplicationType {
   readonly lagLogs: number;
   readonly lagTime: Milliseconds;
   /** The host of the copy: the same server, the passive cluster node or a standby server. */
-  readonly keptBy: 'server' | 'cluster' | 'standby';
+  readonly hostKind: 'server' | 'cluster' | 'standby';
   /** The first service pack in which the transport dumpster supports this kind of copy. */
-  readonly dumpsterSince: number;
+  readonly dumpsterMinServicePack: number;
 }
 
 /** Local continuous replication (LCR) replays logs immediately and is activated manually. */
 const LOCAL: ReplicationType = {
   lagLogs: 0,
   lagTime: 0,
-  keptBy: 'server',
-  dumpsterSince: 1,
+  hostKind: 'server',
+  dumpsterMinServicePack: 1,
 };
 
 /** Cluster continuous replication (CCR) fails over automatically and has a transport dumpster. */
 const CLUSTER: ReplicationType = {
   lagLogs: 0,
   lagTime: 0,
-  keptBy: 'cluster',
-  dumpsterSince: 0,
+  hostKind: 'cluster',
+  dumpsterMinServicePack: 0,
 };
 
 /** Standby continuous replication lags by at least 50 logs. No transport dumpster (assumption). */
 const standbyTypeFor = ({ replayLagTime }: Scenario['parameters']): ReplicationType => ({
   lagLogs: 50,
   lagTime: replayLagTime,
-  keptBy: 'standby',
-  dumpsterSince: Number.POSITIVE_INFINITY,
+  hostKind: 'standby',
+  dumpsterMinServicePack: Number.POSITIVE_INFINITY,
 });
 
 /** Returns the replication type (local, cluster or standby) from where the copy is hosted. */
@@ -56,9 +56,9 @@ export interface ResolvedPassiveCopy extends ScheduledTaskTarget {
   readonly group: ResolvedStorageGroup;
   readonly kind: ReplicationType;
   /** The index of the database's initial owner, which hosts a passive copy on shared disks. */
-  readonly keeper: number;
+  readonly initialOwnerIndex: number;
   /** The indexes of the disks that hold the copy at the start. */
-  readonly on: readonly number[];
+  readonly initialDisks: readonly number[];
 }
 
 /** Precomputed data about storage groups and their copies. */
@@ -82,14 +82,14 @@ export function buildReplicationConfig(
   }));
   return {
     storageGroups,
-    copies: storageGroups.map((group, number) => ({
+    copies: storageGroups.map((group, index) => ({
       id: group.id,
-      place: group.place,
-      number,
+      fileOrder: group.fileOrder,
+      index,
       group,
       kind: kindOf(getById(copies, group.id), scenario),
-      keeper: nodes.findIndex(({ id }) => id === group.database.group.owner),
-      on: getById(copies, group.id).disks.map((disk) => getOrThrow(parts, disk).number),
+      initialOwnerIndex: nodes.findIndex(({ id }) => id === group.database.group.owner),
+      initialDisks: getById(copies, group.id).disks.map((disk) => getOrThrow(parts, disk).index),
     })),
   };
 }

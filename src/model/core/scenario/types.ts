@@ -209,7 +209,7 @@ export interface Expectation {
   readonly never?: 'two-owners';
 }
 
-export interface Try {
+export interface ScriptedRun {
   readonly id: string;
   readonly label: string;
   readonly do: readonly TimedActionText[];
@@ -253,5 +253,5 @@ export interface Scenario {
   /** The databases of the database availability group. Empty if there is no such group. */
   readonly databases: readonly DatabaseDefinition[];
   /** The scripted runs: the `try` entries of the scenario file. */
-  readonly tries: readonly Try[];
+  readonly tries: readonly ScriptedRun[];
 }

@@ -21,13 +21,13 @@ function cableOrPathName({ scenario }: Plan, id: string): string {
 
 /** Returns `disk E:`, or `disk E on NODE2` if two servers use the same letter. */
 function diskNameWithLetter(
-  { scenario, parts, homeOf }: Plan,
+  { scenario, parts, localNodeOf }: Plan,
   { id, letter }: DiskDefinition,
 ): string {
   const isLetterUnique = scenario.disks.every(
     (other) => other.id === id || other.letter !== letter,
   );
-  const localNode = scenario.nodes[homeOf[parts[id]?.number ?? -1] ?? -1];
+  const localNode = scenario.nodes[localNodeOf[parts[id]?.index ?? -1] ?? -1];
   return isLetterUnique || !localNode
     ? `disk ${letter}`
     : `disk ${withoutDriveLetterColon(letter)} on ${localNode.name}`;
@@ -47,8 +47,9 @@ export function nameOf(plan: Plan, id: string): string {
     (candidate) => candidate.id === id,
   );
   // A standalone Exchange server's group is named after its computer, whatever that is called.
-  const namesake = id in plan.groups ? nodes.find((node) => node.id === named?.name) : undefined;
-  if (named) return (namesake ?? named).name;
+  const nodeWithSameName =
+    id in plan.groups ? nodes.find((node) => node.id === named?.name) : undefined;
+  if (named) return (nodeWithSameName ?? named).name;
   // A scenario file does not have to name its witness.
   if (id === witness?.id) return witness.name || witnessName(plan);
   const replica = plan.scenario.replicas.find(({ node }) => id === sqlServerId(node));

@@ -58,28 +58,31 @@ import type { ReadContext, EventOf, RunContext } from '../../subsystem.ts';
 const activateRule: Rule<PassiveCopyRunContext<ReadContext>> = {
   name: 'activate-copy',
   conditions: {
-    'there is a sound copy': ({ copyState }) =>
+    'a usable passive copy exists': ({ copyState }) =>
       withFailureReason(
         checkStateHasValue(copyState.files, 'whole', 'ended'),
         'There is no usable passive copy.',
       ),
-    'the mailbox server is on its node'(copyContext) {
-      if (copyContext.copy.kind.keptBy !== 'cluster') return CONDITION_MET;
+    'the mailbox server is on the passive copy’s node'(copyContext) {
+      if (copyContext.copy.kind.hostKind !== 'cluster') return CONDITION_MET;
       const { state } = getGroupContext(
         copyContext,
         copyContext.database.group,
         passiveCopyHostOf(copyContext).partition,
       );
       return withFailureReason(
-        conditionResultFromEvent(copyContext.copyState.awaited !== null, state.owner.since),
+        conditionResultFromEvent(
+          copyContext.copyState.serverMoveEventId !== null,
+          state.owner.cause,
+        ),
         'The clustered mailbox server must first move to the node that holds the passive copy.',
       );
     },
-    'the server runs': isPassiveCopyHostRunning,
-    'the disks of the copy answer': canAccessPassiveDisks,
+    'the server is running': isPassiveCopyHostRunning,
+    'the passive copy’s disks are accessible': canAccessPassiveDisks,
     'no backup is being restored': ({ files }) =>
       withFailureReason(
-        conditionMetUnlessBlocked(files.restoringSince),
+        conditionMetUnlessBlocked(files.restoreEventId),
         'The database is being restored from a backup.',
       ),
   },
@@ -91,7 +94,7 @@ export function canActivateCopy(copyContext: PassiveCopyContext): boolean {
 
 /** Returns how long it takes to point the database paths at the copy (not needed in a cluster). */
 function pathChangeDurationOf({ context, copy }: PassiveCopyRunContext): Milliseconds {
-  return copy.kind.keptBy === 'cluster' ? 0 : context.parameters.copyPathsDuration;
+  return copy.kind.hostKind === 'cluster' ? 0 : context.parameters.copyPathsDuration;
 }
 
 /** Returns how long it takes to copy the closed logs that are still in the copy queue. */
@@ -121,19 +124,19 @@ export function startManualActivation(
       `The passive copy of ${id} cannot be activated. ${verdict.result.why}`,
     );
   // If the last logs were copied before an interruption, the activation resumes from that point.
-  const fetchesAt = copyState.fetched
+  const lastLogsCopiedAt = copyState.activationOutcome
     ? at
     : at + parameters.copyRestoreDuration + backlogDurationOf(copyContext, copiesLastLogs);
-  const completesAt = fetchesAt + pathChangeDurationOf(copyContext);
+  const completesAt = lastLogsCopiedAt + pathChangeDurationOf(copyContext);
   const values = { group: id, takesMs: completesAt - at, asked: copiesLastLogs };
-  const since = context.record(
+  const cause = context.record(
     'activation-started',
     id,
     values,
     eventReasonForUserAction(verdict.because),
   );
-  copyState.activation = { since, fetchesAt, asks: copiesLastLogs, by: 'administrator' };
-  files.replacedSince = since;
+  copyState.activation = { cause, lastLogsCopiedAt, copiesLastLogs, by: 'administrator' };
+  files.activationEventId = cause;
   const groupContext = getGroupContext(
     context,
     database.group,
@@ -141,11 +144,11 @@ export function startManualActivation(
   );
   const resourceState = getResourceState(groupContext.partitionState, database);
   if (resourceState.state.value.startsWith('online')) {
-    resourceState.desiredState = { value: 'offline', since };
+    resourceState.desiredState = { value: 'offline', cause };
     scheduleGroupReconcile(groupContext);
   }
-  if (copyState.fetched) context.schedule(completesAt, 'copy-is-in-place', copy);
-  else context.schedule(fetchesAt, 'last-logs-are-fetched', copy);
+  if (copyState.activationOutcome) context.schedule(completesAt, 'activation-ends', copy);
+  else context.schedule(lastLogsCopiedAt, 'last-logs-copied', copy);
   return null;
 }
 
@@ -164,7 +167,7 @@ function isActivationDue(copyContext: PassiveCopyRunContext): ConditionResult {
   );
   const { resourceState } = resourceContext;
   return every(
-    conditionResultFromEvent(!isOfflineByRequest(resourceState), resourceState.desiredState.since),
+    conditionResultFromEvent(!isOfflineByRequest(resourceState), resourceState.desiredState.cause),
     areDependenciesOnline(resourceContext),
   );
 }
@@ -202,11 +205,11 @@ export function decideAutoMount(copyContext: PassiveCopyRunContext): void {
   const { context, world, copyState, database, files } = copyContext;
   const { at, parameters } = context;
   const { id } = copyContext.copy;
-  const { awaited, waits } = copyState;
-  if (awaited === null || copyState.activation) return;
+  const { serverMoveEventId, mountDeferralEventId } = copyState;
+  if (serverMoveEventId === null || copyState.activation) return;
   const { canActivate, logsReadable, missingLogs, canAutoMount } = autoMountCheckOf(copyContext);
   const isDue = isActivationDue(copyContext);
-  if (canAutoMount ? !isDue.holds : waits !== null) return;
+  if (canAutoMount ? !isDue.holds : mountDeferralEventId !== null) return;
   const values = {
     group: id,
     node: passiveCopyHostOf(copyContext).id,
@@ -215,36 +218,36 @@ export function decideAutoMount(copyContext: PassiveCopyRunContext): void {
     canReadLogs: logsReadable.holds,
   };
   const activationCauses = canActivate.holds ? canActivate.because : canActivate.result;
-  const userActivitySince = currentUserActivity(world).since;
+  const userActivityCause = currentUserActivity(world).cause;
   const because = causeIdsOf(
-    awaited,
-    waits ?? awaited,
+    serverMoveEventId,
+    mountDeferralEventId ?? serverMoveEventId,
     activationCauses,
     logsReadable,
     files.state,
-    userActivitySince,
+    userActivityCause,
   );
   if (!canAutoMount) {
     const why = canActivate.holds ? '' : canActivate.result.why;
-    copyState.waits = context.record('database-waits', id, values, {
+    copyState.mountDeferralEventId = context.record('database-waits', id, values, {
       because,
       rule: 'weigh-copy',
       why,
     });
     return;
   }
-  const since = context.record('copy-weighed', id, values, {
+  const cause = context.record('copy-weighed', id, values, {
     because: causeIdsOf(because, isDue),
     rule: 'weigh-copy',
   });
-  copyState.waits = null;
+  copyState.mountDeferralEventId = null;
   // The previous owner is down, or has not yet learned that it lost the group.
-  markDismounted(context, database, files.mountedBy, 'dirty', since);
+  markDismounted(context, database, files.mountedBy, 'dirty', cause);
   const { open, inspected } = currentLogPosition(copyContext);
   const logsToCopy = logsReadable.holds ? open - inspected : 0;
-  const fetchesAt = at + logsToCopy * parameters.copyDurationPerLog;
-  copyState.activation = { since, fetchesAt, asks: true, by: 'cluster' };
-  context.schedule(fetchesAt, 'last-logs-are-fetched', copyContext.copy);
+  const lastLogsCopiedAt = at + logsToCopy * parameters.copyDurationPerLog;
+  copyState.activation = { cause, lastLogsCopiedAt, copiesLastLogs: true, by: 'cluster' };
+  context.schedule(lastLogsCopiedAt, 'last-logs-copied', copyContext.copy);
 }
 
 /** Copies the last readable logs to the passive copy. A forced activation skips this step. */
@@ -252,7 +255,7 @@ export function copyRemainingLogs(copyContext: PassiveCopyRunContext): void {
   const { context, plan, world, copy, copyState, group, files } = copyContext;
   const { at } = context;
   const { activation } = copyState;
-  if (!activation || copyState.fetched || files.state.value === 'mounted') return;
+  if (!activation || copyState.activationOutcome || files.state.value === 'mounted') return;
   // The logs may have become unreadable while they were being copied.
   if (
     activation.by === 'cluster' &&
@@ -261,20 +264,25 @@ export function copyRemainingLogs(copyContext: PassiveCopyRunContext): void {
     copyState.activation = null;
     return decideAutoMount(copyContext);
   }
-  const { log, result, damaged } = lastUsableLogOfCopy(copyContext, at, activation.asks);
+  const { log, result, damaged } = lastUsableLogOfCopy(copyContext, at, activation.copiesLastLogs);
   const loss = dataLossAfterLog(copyContext, log, at);
   const logsToReplay = Math.max(0, log - currentLogPosition(copyContext).replayed);
   const isLogMissing =
     damaged !== null && replicationStateOf(copyContext).damaged?.isMissing === true;
-  const copyOutcome = { canReadLogs: result.holds, asked: activation.asks, damaged, isLogMissing };
+  const copyOutcome = {
+    canReadLogs: result.holds,
+    asked: activation.copiesLastLogs,
+    damaged,
+    isLogMissing,
+  };
   const values = { group: copy.id, log, ...loss, logsToReplay, ...copyOutcome };
   const reason = { because: causeIdsOf(activation, result, files.state), rule: activateRule.name };
-  const since = context.record('copy-restored', copy.id, values, reason);
+  const cause = context.record('copy-restored', copy.id, values, reason);
   const lostFrom = mailPositionBeforeLog(group, log + 1);
   const dumpster = transportDumpsterContents(plan, world, copy.kind, at);
-  const owedFrom = dumpster.messages > loss.mailSentAgain ? lostFrom : dumpster.from;
-  copyState.fetched = { since, log, loss, logsToReplay, lostFrom, owedFrom };
-  context.schedule(at + pathChangeDurationOf(copyContext), 'copy-is-in-place', copy);
+  const redeliverableFrom = dumpster.messages > loss.mailSentAgain ? lostFrom : dumpster.from;
+  copyState.activationOutcome = { cause, log, loss, logsToReplay, lostFrom, redeliverableFrom };
+  context.schedule(at + pathChangeDurationOf(copyContext), 'activation-ends', copy);
 }
 
 /** Interrupts an activation because the passive copy or its server has failed. */
@@ -287,20 +295,20 @@ export function interruptActivation(copyContext: PassiveCopyRunContext): void {
   const reason = { because, rule: activateRule.name, why };
   context.record('activation-interrupted', copy.id, { group: copy.id }, reason);
   copyState.activation = null;
-  files.replacedSince = copyState.awaited;
-  context.cancel('last-logs-are-fetched', copy);
-  context.cancel('copy-is-in-place', copy);
+  files.activationEventId = copyState.serverMoveEventId;
+  context.cancel('last-logs-copied', copy);
+  context.cancel('activation-ends', copy);
 }
 
 /** Discards the passive copy if the original database is remounted partway through activation. */
 export function discardPartlyActivatedCopy(
   context: RunContext,
-  { id: since, subject }: EventOf<'resource-online'>,
+  { id: cause, subject }: EventOf<'resource-online'>,
 ): void {
   for (const { copyState } of listPassiveCopyContexts(context, subject)) {
-    if (!copyState.fetched) continue;
-    copyState.fetched = null;
-    copyState.files = { value: 'none', since };
+    if (!copyState.activationOutcome) continue;
+    copyState.activationOutcome = null;
+    copyState.files = { value: 'none', cause };
   }
 }
 
@@ -316,34 +324,35 @@ function hasDivergedLogs(copyContext: PassiveCopyRunContext): boolean {
  */
 export function resolveDivergedLogs(copyContext: PassiveCopyRunContext): void {
   const { context, copy, copyState } = copyContext;
-  const { tail } = copyState;
-  if (!tail || !hasDivergedLogs(copyContext)) return;
+  const { divergedLogs } = copyState;
+  if (!divergedLogs || !hasDivergedLogs(copyContext)) return;
   const depth = context.parameters.lostLogResilienceDepth;
   const { id: node, system } = passiveCopyHostOf(copyContext);
-  const because = causeIdsOf(tail, system, isOldActiveCopyDismounted(copyContext));
-  const values = { group: copy.id, node, logs: tail.many, depth };
-  const canDiscardLogs = tail.many <= depth;
+  const because = causeIdsOf(divergedLogs, system, isOldActiveCopyDismounted(copyContext));
+  const values = { group: copy.id, node, logs: divergedLogs.count, depth };
+  const canDiscardLogs = divergedLogs.count <= depth;
   const kind = canDiscardLogs ? 'tail-discarded' : 'copy-diverged';
-  const since = context.record(kind, copy.id, values, { because, rule: 'compare-logs' });
-  if (canDiscardLogs) updateState(copyState, { tail: null, hasHealed: canDiscardLogs });
-  else copyState.files = { value: 'unusable', since };
+  const cause = context.record(kind, copy.id, values, { because, rule: 'compare-logs' });
+  if (canDiscardLogs)
+    updateState(copyState, { divergedLogs: null, hasDiscardedDivergedLogs: canDiscardLogs });
+  else copyState.files = { value: 'unusable', cause };
 }
 
 /** Schedules the next step of a passive copy's activation after a state change. */
 export function recheckActivation(copyContext: PassiveCopyRunContext): void {
   const { context, copy, copyState } = copyContext;
-  const { activation, awaited, waits, fetched } = copyState;
+  const { activation, serverMoveEventId, mountDeferralEventId, activationOutcome } = copyState;
   const scheduleNow = (task: Parameters<RunContext['schedule']>[1]): void =>
     context.schedule(context.at, task, copy);
   if (
-    awaited !== null &&
+    serverMoveEventId !== null &&
     !activation &&
-    (waits === null || autoMountCheckOf(copyContext).canAutoMount)
+    (mountDeferralEventId === null || autoMountCheckOf(copyContext).canAutoMount)
   )
-    scheduleNow('copy-is-weighed');
+    scheduleNow('auto-mount-check');
   if (activation && !evaluateRule(activateRule, copyContext).holds)
-    scheduleNow('activation-breaks-off');
-  else if (activation && !fetched && activation.fetchesAt <= context.at)
-    scheduleNow('last-logs-are-fetched');
-  if (hasDivergedLogs(copyContext)) scheduleNow('logs-are-compared');
+    scheduleNow('activation-interruption');
+  else if (activation && !activationOutcome && activation.lastLogsCopiedAt <= context.at)
+    scheduleNow('last-logs-copied');
+  if (hasDivergedLogs(copyContext)) scheduleNow('divergence-check');
 }

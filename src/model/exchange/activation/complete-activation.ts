@@ -54,7 +54,7 @@ const MAX_STORED_DIVERGED_LOGS = 12;
 function divergedLogsAfter(
   copyContext: PassiveCopyRunContext,
   { log, loss }: ActivationOutcome,
-  since: EventId,
+  cause: EventId,
 ): DivergedLogs | null {
   const { plan, world, copy, context } = copyContext;
   const lostLogCount = countLostLogs(loss);
@@ -69,7 +69,7 @@ function divergedLogsAfter(
     { length: Math.min(lostLogCount, MAX_STORED_DIVERGED_LOGS) },
     (_, index) => logContentOf(copyContext, log + 1 + index, dumpsterMessages, context.at),
   );
-  return { since, many: lostLogCount, logs, loss };
+  return { cause, count: lostLogCount, logs, loss };
 }
 
 /** Returns the state of the database files once the passive copy has become active. */
@@ -77,21 +77,21 @@ function activeFilesFrom(
   copy: PassiveCopy,
   { loss, logsToReplay }: ActivationOutcome,
   hasLogsSinceBackup: boolean,
-  since: EventId,
+  cause: EventId,
 ): Partial<DatabaseFiles> {
   return {
     disks: copy.disks,
-    state: { value: logsToReplay > 0 ? 'dirty' : 'clean', since },
+    state: { value: logsToReplay > 0 ? 'dirty' : 'clean', cause },
     logsToReplay,
-    countedFrom: 'copy',
+    replayStart: 'copy',
     hasNewestLogs: loss.logsLost === 0 && !loss.openLogLost,
-    file: { value: 'kept', since },
-    logs: { value: 'kept', since },
-    logsSinceBackup: { value: hasLogsSinceBackup ? 'kept' : 'gone', since },
+    file: { value: 'kept', cause },
+    logs: { value: 'kept', cause },
+    logsSinceBackup: { value: hasLogsSinceBackup ? 'kept' : 'gone', cause },
     damagedLogs: [],
-    pages: { value: 'sound', since },
+    pages: { value: 'sound', cause },
     pageReadAt: null,
-    replacedSince: null,
+    activationEventId: null,
   };
 }
 
@@ -100,22 +100,22 @@ function passiveCopyFrom(
   files: DatabaseFiles,
   { log, logsToReplay }: ActivationOutcome,
   keepsOldCopy: boolean,
-  since: EventId,
+  cause: EventId,
 ): Partial<PassiveCopy> {
   const oldFilesState = areFilesIntact(files) ? 'whole' : 'unusable';
   return {
     disks: files.disks,
-    files: { value: keepsOldCopy ? oldFilesState : 'none', since },
+    files: { value: keepsOldCopy ? oldFilesState : 'none', cause },
     copying: { from: null, next: log + 1 },
     replaying: { from: null, next: log + 1 - (keepsOldCopy ? 0 : logsToReplay) },
-    hasHealed: false,
+    hasDiscardedDivergedLogs: false,
     // The passive copy now uses the other node's disks, which have their own free space.
-    lacksRoom: null,
-    hasRoomSince: [],
+    logDiskFullCauses: null,
+    logDiskFreedCauses: [],
     activation: null,
-    awaited: null,
-    waits: null,
-    fetched: null,
+    serverMoveEventId: null,
+    mountDeferralEventId: null,
+    activationOutcome: null,
   };
 }
 
@@ -123,48 +123,52 @@ function passiveCopyFrom(
 export function completeActivation(copyContext: PassiveCopyRunContext): void {
   const { context, plan, copy, copyState, group, database, files } = copyContext;
   const { at } = context;
-  const { activation, fetched } = copyState;
-  if (!activation || !fetched) return;
-  const { log, loss, logsToReplay, lostFrom, owedFrom } = fetched;
+  const { activation, activationOutcome } = copyState;
+  if (!activation || !activationOutcome) return;
+  const { log, loss, logsToReplay, lostFrom, redeliverableFrom } = activationOutcome;
   const driveLetters = copyState.disks
     .map((disk) => plan.scenario.disks[disk]?.letter ?? '')
     .join(' and ');
-  const reason = { because: causeIdsOf(activation, fetched), rule: 'activate-copy' };
+  const reason = { because: causeIdsOf(activation, activationOutcome), rule: 'activate-copy' };
   const node = passiveCopyHostOf(copyContext);
-  const keepsOldCopy = copy.kind.keptBy === 'cluster';
+  const keepsOldCopy = copy.kind.hostKind === 'cluster';
   const needsReseed =
     !keepsOldCopy ||
     !areFilesIntact(files) ||
     countLostLogs(loss) > context.parameters.lostLogResilienceDepth;
   const values = { group: copy.id, disks: driveLetters, node: node.id, needsReseed };
-  const since = context.record('copy-activated', copy.id, values, reason);
-  copyState.tail = keepsOldCopy ? divergedLogsAfter(copyContext, fetched, since) : null;
-  if (database.group === plan.subject && lostFrom.at <= at) {
-    if (loss.mailSentAgain > 0) markMailLostAfterPosition(context, owedFrom, 'owed');
+  const cause = context.record('copy-activated', copy.id, values, reason);
+  copyState.divergedLogs = keepsOldCopy
+    ? divergedLogsAfter(copyContext, activationOutcome, cause)
+    : null;
+  if (database.group === plan.mainGroup && lostFrom.at <= at) {
+    if (loss.mailSentAgain > 0)
+      markMailLostAfterPosition(context, redeliverableFrom, 'awaiting-redelivery');
     markMailLostAfterPosition(context, lostFrom);
   }
-  const hasLogsSinceBackup = copyState.oldest <= currentLogAtTime(group.stream, files.backupAt);
+  const hasLogsSinceBackup =
+    copyState.seedStartLog <= currentLogAtTime(group.stream, files.backupAt);
   group.stream = discardLaterLogs(group.stream, log, at);
-  group.deeds = group.deeds.filter((change) => change.log <= log);
+  group.loggedChanges = group.loggedChanges.filter((change) => change.log <= log);
   group.deliveries = group.deliveries.filter(({ first }) => first <= log);
-  const newFiles = activeFilesFrom(copyState, fetched, hasLogsSinceBackup, since);
-  updateState(copyState, passiveCopyFrom(files, fetched, keepsOldCopy, since));
+  const newFiles = activeFilesFrom(copyState, activationOutcome, hasLogsSinceBackup, cause);
+  updateState(copyState, passiveCopyFrom(files, activationOutcome, keepsOldCopy, cause));
   updateState(files, newFiles);
   context.cancel('damaged-page-read', database);
   copyState.activatedBy = activation.by;
   copyState.loss = addLosses(copyState.loss, loss);
-  copyState.leftToReplay = logsToReplay;
+  copyState.replayQueueAtActivation = logsToReplay;
   copyState.owed += loss.mailSentAgain;
-  if (copy.kind.keptBy === 'standby') moveDatabaseToStandby(context, database, node, since);
+  if (copy.kind.hostKind === 'standby') moveDatabaseToStandby(context, database, node, cause);
   const groupContext = getGroupContext(context, database.group, node.partition);
   const resourceState = getResourceState(groupContext.partitionState, database);
   if (activation.by !== 'cluster' || !isOfflineByRequest(resourceState))
-    resourceState.desiredState = { value: 'online', since };
+    resourceState.desiredState = { value: 'online', cause };
   // Failures to mount the previous copy do not count against this one.
-  if (keepsOldCopy) resetResourceFailures(resourceState, since);
+  if (keepsOldCopy) resetResourceFailures(resourceState, cause);
   // In a cluster, the cluster service decides whether the rest of the group comes online.
   if (keepsOldCopy) scheduleGroupReconcile(groupContext);
-  else retryFailedResources(groupContext, since);
+  else retryFailedResources(groupContext, cause);
 }
 
 /** Empties the replay queue once an activated copy has finished recovery. */
@@ -173,7 +177,7 @@ export function finishActivationReplay(
   { subject }: EventOf<'recovery-ended'>,
 ): void {
   for (const { copyState, files } of listPassiveCopyContexts(context, subject))
-    if (files.countedFrom === 'copy') copyState.replaying = copyState.copying;
+    if (files.replayStart === 'copy') copyState.replaying = copyState.copying;
 }
 
 /** Requests redelivery from the transport dumpster once the database is mounted again. */
@@ -200,7 +204,7 @@ function moveDatabaseToStandby(
   { world }: RunContext,
   database: ResolvedResource,
   node: Node,
-  since: EventId,
+  cause: EventId,
 ): void {
   const { group } = database;
   const state = getGroupState(world, group);
@@ -208,19 +212,19 @@ function moveDatabaseToStandby(
   if (state.owner.value !== node.id)
     for (const groupResource of group.resources) {
       const resourceState = getResourceState(world, groupResource);
-      resourceState.state = { value: 'offline', since };
+      resourceState.state = { value: 'offline', cause };
       resourceState.failures = [];
-      resourceState.desiredState = { value: isOriginalServer ? 'online' : 'offline', since };
-      resourceState.aloneSince = null;
+      resourceState.desiredState = { value: isOriginalServer ? 'online' : 'offline', cause };
+      resourceState.standbyMoveEventId = null;
     }
-  setGroupOwner(state, node.id, since);
-  getResourceState(world, database).aloneSince = isOriginalServer ? null : since;
+  setGroupOwner(state, node.id, cause);
+  getResourceState(world, database).standbyMoveEventId = isOriginalServer ? null : cause;
 }
 
 /** Returns the server that mailboxes should point to: a standby, or null for the original. */
 function mailboxHomeFor({ world, database }: PassiveCopyRunContext): string | null {
-  const { aloneSince } = getResourceState(world, database);
-  return aloneSince === null ? null : getGroupState(world, database.group).owner.value;
+  const { standbyMoveEventId } = getResourceState(world, database);
+  return standbyMoveEventId === null ? null : getGroupState(world, database.group).owner.value;
 }
 
 /** Starts to re-home the mailboxes if their database was mounted on a different server. */
@@ -232,10 +236,10 @@ export function startRehomingMailboxes(
   const rehomedAt = context.at + mailboxes * mailboxPointDuration;
   for (const copyContext of listPassiveCopyContexts(context, subject))
     if (
-      copyContext.copy.kind.keptBy === 'standby' &&
-      copyContext.files.home.value !== mailboxHomeFor(copyContext)
+      copyContext.copy.kind.hostKind === 'standby' &&
+      copyContext.files.standbyServer.value !== mailboxHomeFor(copyContext)
     )
-      context.schedule(rehomedAt, 'mailboxes-are-pointed', copyContext.copy);
+      context.schedule(rehomedAt, 'mailbox-rehoming-ends', copyContext.copy);
 }
 
 /** Records the new server of the mailboxes in Active Directory. */
@@ -244,9 +248,12 @@ export function finishRehomingMailboxes(copyContext: PassiveCopyRunContext): voi
   const { group } = copyContext.database;
   const newHome = mailboxHomeFor(copyContext);
   const values = { group: group.id, server: newHome ?? group.owner };
-  const reason = { because: causeIdsOf(files.mountedSince, files.home), rule: 'point-mailboxes' };
-  files.home = {
+  const reason = {
+    because: causeIdsOf(files.mountEventId, files.standbyServer),
+    rule: 'point-mailboxes',
+  };
+  files.standbyServer = {
     value: newHome,
-    since: context.record('mailboxes-pointed', copy.id, values, reason),
+    cause: context.record('mailboxes-pointed', copy.id, values, reason),
   };
 }

@@ -20,40 +20,46 @@ import type { EventOf, Node, RunContext } from '../../subsystem.ts';
 
 /** True if a node has the passive copy and no activation is due, or the other way round. */
 function needsOtherCopy(copyContext: PassiveCopyRunContext, node: Node): boolean {
-  return (passiveCopyHostOf(copyContext) === node) === (copyContext.copyState.awaited === null);
+  return (
+    (passiveCopyHostOf(copyContext) === node) === (copyContext.copyState.serverMoveEventId === null)
+  );
 }
 
 /** Selects a node's copy. If it is the passive copy, the database stays offline until activation. */
-function selectCopyOn(copyContext: PassiveCopyRunContext, node: Node, since: EventId): void {
+function selectCopyOn(copyContext: PassiveCopyRunContext, node: Node, cause: EventId): void {
   const { world, copyState, database, files } = copyContext;
   const hasOnlyPassiveCopy = passiveCopyHostOf(copyContext) === node;
-  if (!hasOnlyPassiveCopy && copyState.awaited === null) return;
+  if (!hasOnlyPassiveCopy && copyState.serverMoveEventId === null) return;
   const resourceState = getResourceState(partitionOf(world, node.partition), database);
-  copyState.awaited = hasOnlyPassiveCopy ? since : null;
-  copyState.waits = null;
-  files.replacedSince = copyState.awaited;
+  copyState.serverMoveEventId = hasOnlyPassiveCopy ? cause : null;
+  copyState.mountDeferralEventId = null;
+  files.activationEventId = copyState.serverMoveEventId;
   if (!isOfflineByRequest(resourceState))
     resourceState.desiredState = hasOnlyPassiveCopy
-      ? { value: 'offline', since, isTemporary: true }
-      : { value: 'online', since };
+      ? { value: 'offline', cause, isTemporary: true }
+      : { value: 'online', cause };
 }
 
 /** After a failover, keeps the database offline until the new node's passive copy is activated. */
 export function keepOfflineUntilActivated(
   context: RunContext,
-  { id: since, values }: EventOf<'group-taken'> | EventOf<'group-moved'>,
+  { id: cause, values }: EventOf<'group-taken'> | EventOf<'group-moved'>,
 ): void {
   for (const copyContext of listPassiveCopyContexts(context))
     if (
-      copyContext.copy.kind.keptBy === 'cluster' &&
+      copyContext.copy.kind.hostKind === 'cluster' &&
       copyContext.database.group.id === values.group
     )
-      selectCopyOn(copyContext, getById(context.world.nodes, values.to), since);
+      selectCopyOn(copyContext, getById(context.world.nodes, values.to), cause);
 }
 
 /** True if the cluster will activate the passive copy as soon as the database is due to mount. */
-export function awaitsAutomaticActivation({ awaited, waits, activation }: PassiveCopy): boolean {
-  return awaited !== null && waits === null && activation === null;
+export function awaitsAutomaticActivation({
+  serverMoveEventId,
+  mountDeferralEventId,
+  activation,
+}: PassiveCopy): boolean {
+  return serverMoveEventId !== null && mountDeferralEventId === null && activation === null;
 }
 
 /** Defers an administrator's request to mount the database until its copy has been activated. */
@@ -62,9 +68,9 @@ export function deferMountUntilActivated(context: RunContext): void {
     if (!awaitsAutomaticActivation(copyContext.copyState)) continue;
     const view = partitionOf(context.world, passiveCopyHostOf(copyContext).partition);
     const resourceState = getResourceState(view, copyContext.database);
-    const { value, since } = resourceState.desiredState;
+    const { value, cause } = resourceState.desiredState;
     if (value === 'online')
-      resourceState.desiredState = { value: 'offline', since, isTemporary: true };
+      resourceState.desiredState = { value: 'offline', cause, isTemporary: true };
   }
 }
 
@@ -77,26 +83,26 @@ export function deferMountUntilActivated(context: RunContext): void {
  */
 function nodeThatNeedsItsCopy(copyContext: PassiveCopyRunContext): ValueWithCause<Node> | null {
   const { context, plan, world, copy, database } = copyContext;
-  if (copy.kind.keptBy !== 'cluster' || world.service.value === 'online') return null;
+  if (copy.kind.hostKind !== 'cluster' || world.service.value === 'online') return null;
   let latest: ValueWithCause<Node> | null = null;
   for (const { owner, partitionState } of groupContextsPerOwner(context, database.group))
     for (const resource of database.group.resources) {
-      const { value, since } = getResourceState(partitionState, resource).state;
+      const { value, cause } = getResourceState(partitionState, resource).state;
       if (
         resource.type === 'ip-address' &&
         value === 'online' &&
-        (latest === null || since > latest.since) &&
+        (latest === null || cause > latest.cause) &&
         isServiceResponsive(owner) &&
         isReachableByClients(plan, world, owner, resource.network ?? '').holds
       )
-        latest = { value: owner, since };
+        latest = { value: owner, cause };
     }
   return latest && needsOtherCopy(copyContext, latest.value) ? latest : null;
 }
 
 export function recheckCopySelection(copyContext: PassiveCopyRunContext): void {
   const { context, copy } = copyContext;
-  if (nodeThatNeedsItsCopy(copyContext)) context.schedule(context.at, 'copy-is-selected', copy);
+  if (nodeThatNeedsItsCopy(copyContext)) context.schedule(context.at, 'copy-selection', copy);
 }
 
 /** Selects the copy on the node at which clients reach the mailbox server. */
@@ -104,7 +110,7 @@ export function selectReachableCopy(copyContext: PassiveCopyRunContext): void {
   const { context, database } = copyContext;
   const node = nodeThatNeedsItsCopy(copyContext);
   if (!node) return;
-  selectCopyOn(copyContext, node.value, node.since);
+  selectCopyOn(copyContext, node.value, node.cause);
   scheduleGroupReconcile(getGroupContext(context, database.group, node.value.partition));
   context.recheck();
 }

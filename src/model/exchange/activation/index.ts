@@ -61,31 +61,31 @@ const actions = {
 } satisfies Actions;
 
 const activationTasks = {
-  'copy-is-selected': {
+  'copy-selection': {
     priority: TASK_PRIORITY.decision,
     run: passiveCopyTaskHandler(selectReachableCopy),
   },
-  'copy-is-weighed': {
+  'auto-mount-check': {
     priority: TASK_PRIORITY.decision,
     run: passiveCopyTaskHandler(decideAutoMount),
   },
-  'last-logs-are-fetched': {
+  'last-logs-copied': {
     priority: TASK_PRIORITY.timeOut,
     run: passiveCopyTaskHandler(copyRemainingLogs),
   },
-  'copy-is-in-place': {
+  'activation-ends': {
     priority: TASK_PRIORITY.timeOut,
     run: passiveCopyTaskHandler(completeActivation),
   },
-  'mailboxes-are-pointed': {
+  'mailbox-rehoming-ends': {
     priority: TASK_PRIORITY.timeOut,
     run: passiveCopyTaskHandler(finishRehomingMailboxes),
   },
-  'activation-breaks-off': {
+  'activation-interruption': {
     priority: TASK_PRIORITY.timeOut,
     run: passiveCopyTaskHandler(interruptActivation),
   },
-  'logs-are-compared': {
+  'divergence-check': {
     priority: TASK_PRIORITY.decision,
     run: passiveCopyTaskHandler(resolveDivergedLogs),
   },

@@ -114,13 +114,13 @@ export const dagActions: Actions = {
     perform: databaseCopyAction((context, copy) => {
       if (copy.disk.value === 'failed')
         return refuseAlreadyInState(context.plan, copy.id, 'failed');
-      const since = context.record(
+      const cause = context.record(
         'copy-disk-failed',
         copy.id,
         copyNamesOf(context, copy),
         eventReasonForUserAction(),
       );
-      copy.disk = { value: 'failed', since };
+      copy.disk = { value: 'failed', cause };
       return null;
     }),
   },
@@ -158,13 +158,13 @@ export const dagActions: Actions = {
       if (copy.movement.value === 'suspended')
         return refuseAlreadyInState(context.plan, copy.id, copy.movement.value);
       const copyNames = copyNamesOf(context, copy);
-      const since = context.record(
+      const cause = context.record(
         'database-copy-suspended',
         copy.id,
         copyNames,
         eventReasonForUserAction(copy.movement),
       );
-      copy.movement = { value: 'suspended', since };
+      copy.movement = { value: 'suspended', cause };
       return null;
     }),
   },
@@ -179,13 +179,13 @@ export const dagActions: Actions = {
       if (copy.activation.value === 'blocked')
         return refuseAlreadyInState(context.plan, copy.id, copy.activation.value);
       const copyNames = copyNamesOf(context, copy);
-      const since = context.record(
+      const cause = context.record(
         'database-copy-blocked',
         copy.id,
         copyNames,
         eventReasonForUserAction(copy.activation),
       );
-      copy.activation = { value: 'blocked', since };
+      copy.activation = { value: 'blocked', cause };
       return null;
     }),
   },
@@ -202,9 +202,9 @@ export const dagActions: Actions = {
       const isSuspended = copy.movement.value === 'suspended';
       const values = { ...copyNamesOf(context, copy), isSuspended };
       const reason = eventReasonForUserAction(copy.movement, copy.activation);
-      const since = context.record('database-copy-resumed', copy.id, values, reason);
-      if (isSuspended) copy.movement = { value: 'on', since };
-      if (copy.activation.value === 'blocked') copy.activation = { value: 'allowed', since };
+      const cause = context.record('database-copy-resumed', copy.id, values, reason);
+      if (isSuspended) copy.movement = { value: 'on', cause };
+      if (copy.activation.value === 'blocked') copy.activation = { value: 'allowed', cause };
       copy.refused = null;
       return null;
     }),
@@ -218,13 +218,13 @@ export const dagActions: Actions = {
     ),
     perform: passiveCopyAction((context, copy) => {
       const reason = eventReasonForUserAction(copy.movement, copy.disk);
-      const since = context.record(
+      const cause = context.record(
         'database-copy-removed',
         copy.id,
         copyNamesOf(context, copy),
         reason,
       );
-      copy.movement = { value: 'removed', since };
+      copy.movement = { value: 'removed', cause };
       return null;
     }),
   },
@@ -244,8 +244,8 @@ export const dagActions: Actions = {
           `This action is not available for ${copyNames.database} on ${copyNames.node}. You can accept data loss only if a copy is missing logs and is otherwise ready to mount.`,
         );
       const values = { ...copyNames, missing: Number(copy.refused) };
-      const since = context.record('loss-accepted', copy.id, values, eventReasonForUserAction());
-      startMountingCopy(context, copy, since);
+      const cause = context.record('loss-accepted', copy.id, values, eventReasonForUserAction());
+      startMountingCopy(context, copy, cause);
       return null;
     }),
   },
@@ -275,14 +275,14 @@ export const dagActions: Actions = {
           'no-cluster',
           `You cannot exclude ${node.id} from the DAG, because the cluster service has stopped responding on every member.`,
         );
-      const since = context.record(
+      const cause = context.record(
         'member-left-out',
         node.id,
         { node: node.id },
         eventReasonForUserAction(),
       );
       for (const member of nodes.filter(isServiceResponsive))
-        member.evicted = { value: [...member.evicted.value, node.id], since };
+        member.evicted = { value: [...member.evicted.value, node.id], cause };
       return null;
     }),
   },
@@ -302,14 +302,14 @@ export const dagActions: Actions = {
       const { nodes } = context.world;
       if (!isEvicted(nodes, node))
         return createRefusal('not-out', `${node.id} has not been excluded from the DAG.`);
-      const since = context.record(
+      const cause = context.record(
         'member-taken-back',
         node.id,
         { node: node.id },
         eventReasonForUserAction(),
       );
       for (const member of nodes)
-        member.evicted = { value: member.evicted.value.filter((id) => id !== node.id), since };
+        member.evicted = { value: member.evicted.value.filter((id) => id !== node.id), cause };
       return null;
     }),
   },

@@ -11,13 +11,13 @@ import type { Node, EventOf, RunContext } from '../../subsystem.ts';
 
 export function resetMountPermission(
   context: RunContext,
-  { id: since, values }: EventOf<'node-booted'>,
+  { id: cause, values }: EventOf<'node-booted'>,
 ): void {
   // The parameter is absent from a scenario that has no DAG.
   if (context.parameters.datacenterActivationMode !== 1) return;
   const node = getById(context.world.nodes, values.node);
-  if (node.mayMount.value) node.lastPermitted = node.mayMount.since;
-  node.mayMount = { value: false, since };
+  if (node.mayMount.value) node.lastMountPermitEventId = node.mayMount.cause;
+  node.mayMount = { value: false, cause };
 }
 
 /**
@@ -26,12 +26,12 @@ export function resetMountPermission(
  */
 export function grantMountPermissionManually(
   { plan, world }: RunContext,
-  { id: since, values }: EventOf<'quorum-forced'>,
+  { id: cause, values }: EventOf<'quorum-forced'>,
 ): void {
   if (world.databaseCopies.length === 0) return;
   const forcedNode = getById(world.nodes, values.node);
   const namedIds = [forcedNode.id, ...(values.others?.split(' ') ?? [])];
-  for (const id of namedIds) getById(world.nodes, id).mayMount = { value: true, since };
+  for (const id of namedIds) getById(world.nodes, id).mayMount = { value: true, cause };
   const evictedNodes = world.nodes.filter(
     (node) =>
       !namedIds.includes(node.id) &&
@@ -39,7 +39,7 @@ export function grantMountPermissionManually(
         node.system.value !== 'up' ||
         !canReachNode(plan, world, forcedNode, node).holds),
   );
-  forcedNode.evicted = { value: evictedNodes.map(({ id }) => id), since };
+  forcedNode.evicted = { value: evictedNodes.map(({ id }) => id), cause };
 }
 
 function qualifiesToMount(context: RunContext, node: Node): boolean {
@@ -48,7 +48,7 @@ function qualifiesToMount(context: RunContext, node: Node): boolean {
   // In a two-member DAG, a lone server may mount databases if the witness has stayed up since the
   // server was last allowed to mount.
   const hasWitnessStayedUp =
-    nodes.length === 2 && witness !== null && witness.since <= node.lastPermitted;
+    nodes.length === 2 && witness !== null && witness.cause <= node.lastMountPermitEventId;
   return (
     hasWitnessStayedUp ||
     members.some(({ mayMount }) => mayMount.value) ||
@@ -67,8 +67,8 @@ export function recheckMountPermission(context: RunContext): void {
 
 export function grantMountPermission(context: RunContext, node: Node): void {
   if (node.mayMount.value || !qualifiesToMount(context, node)) return;
-  const because = causeIdsOf(node.mayMount, node.peersSince, node.evicted);
+  const because = causeIdsOf(node.mayMount, node.peersChangeEventId, node.evicted);
   const reason = { because, rule: 'ask-permission' };
-  const since = context.record('mount-permitted', node.id, { node: node.id }, reason);
-  node.mayMount = { value: true, since };
+  const cause = context.record('mount-permitted', node.id, { node: node.id }, reason);
+  node.mayMount = { value: true, cause };
 }

@@ -39,14 +39,14 @@ export function syncActiveCopyRecords(
 ): void {
   const node = getById(context.world.nodes, values.node);
   const members = getResponsiveMembers(context, node.partition);
-  const actives = node.actives.map((_, database) => {
+  const activeServers = node.activeServers.map((_, database) => {
     const hosts = databaseCopiesOf(context.world, database)
       .filter(({ state }) => state.value !== 'passive')
       .map((copy) => serverHostingCopy(context.world, copy))
       .filter((host) => members.includes(host));
     return latestActiveServerRecord(hosts.length > 0 ? hosts : members, database);
   });
-  for (const member of members) member.actives = actives;
+  for (const member of members) member.activeServers = activeServers;
 }
 
 /** True if Datacenter Activation Coordination (DAC) lets the selected copy's server mount it. */
@@ -68,13 +68,13 @@ export function recheckDagDatabases(context: RunContext): void {
   }
   for (let partition = 0; partition <= world.partitions.length; partition += 1) {
     const members = partitionMembersIfStable(context, partition);
-    for (const database of plan.movingDatabases) {
-      const choice = selectBestCopy(context, members, database.number);
+    for (const database of plan.dagDatabases) {
+      const choice = selectBestCopy(context, members, database.index);
       if (!choice) continue;
       const needsDecision = isAllowedByDac(context, choice)
         ? canMountAutomatically(context, choice) || choice.copy.refused !== choice.missingLogs
-        : hasUnreportedMountBlockers(context, members, database.number);
-      if (needsDecision) context.schedule(at, 'active-manager-decides', database, partition);
+        : hasUnreportedMountBlockers(context, members, database.index);
+      if (needsDecision) context.schedule(at, 'best-copy-selection', database, partition);
     }
   }
 }
@@ -89,7 +89,7 @@ export function activateBestCopy(context: RunContext, database: number, partitio
   const { copy, missingLogs, regainedLogs: regained, isActiveUnreachable } = choice;
   const because = causeIdsOf(
     databaseCopiesOf(world, database).flatMap(({ disk, state }) => [disk, state]),
-    serverHostingCopy(world, copy).peersSince,
+    serverHostingCopy(world, copy).peersChangeEventId,
   );
   const maxMissingLogs = parameters.autoDatabaseMountDial;
   const values = {
@@ -110,29 +110,29 @@ export function activateBestCopy(context: RunContext, database: number, partitio
   const source = logSourceOf(context, copy) ?? copy;
   const from = source === copy ? '' : serverHostingCopy(world, source).id;
   copy.ranking = choice.ranking.map((candidate) => serverHostingCopy(world, candidate).id);
-  const since =
+  const cause =
     missingLogs === null
-      ? copy.state.since
+      ? copy.state.cause
       : context.record('copy-selected', copy.id, { ...values, replayMs, from, regained }, reason);
-  startMountingCopy(context, copy, since);
+  startMountingCopy(context, copy, cause);
 }
 
 /**
  * Makes a copy active and records this on every member of its partition. A file share witness is
  * updated too, so that an absent node cannot form the cluster with an out-of-date record.
  */
-export function startMountingCopy(context: RunContext, copy: DatabaseCopy, since: EventId): void {
+export function startMountingCopy(context: RunContext, copy: DatabaseCopy, cause: EventId): void {
   const { plan, world, at, parameters } = context;
   const members = getResponsiveMembers(context, serverHostingCopy(world, copy).partition);
   if (!isActiveCopy(world, copy)) {
     for (const node of members)
-      node.actives = node.actives.with(copy.database, { value: copy.node, since });
+      node.activeServers = node.activeServers.with(copy.database, { value: copy.node, cause });
     if (members.some((node) => canReachWitness(plan, world, node).holds))
-      markNonMembersOutdated(context, members, since);
+      markNonMembersOutdated(context, members, cause);
   }
   for (const databaseCopy of databaseCopiesOf(world, copy.database)) databaseCopy.refused = null;
   for (const node of world.nodes) node.copyObstacles = node.copyObstacles.with(copy.database, '');
-  copy.state = { value: 'mounting', since };
+  copy.state = { value: 'mounting', cause };
   const duration = parameters.copyMountDuration + remainingReplayTime(context, copy, at);
   context.schedule(at + duration, 'copy-mounts', copy);
 }
@@ -150,9 +150,9 @@ export function finishMountingCopy(context: RunContext, copy: DatabaseCopy): voi
     .join(' and ');
   const values = { ...copyNamesOf(context, copy), also: otherServerNames };
   const reason = { because: causeIdsOf(copy.state, copy.disk), rule: 'mount-copy' };
-  const since = context.record('copy-mounted', copy.id, values, reason);
-  copy.state = { value: 'mounted', since };
-  copy.mountedAt = newestLogAtTime(context, copy, at);
+  const cause = context.record('copy-mounted', copy.id, values, reason);
+  copy.state = { value: 'mounted', cause };
+  copy.logAtMount = newestLogAtTime(context, copy, at);
 }
 
 export function dismountDatabaseCopy(context: RunContext, copy: DatabaseCopy): void {
@@ -167,9 +167,9 @@ export function dismountDatabaseCopy(context: RunContext, copy: DatabaseCopy): v
   const reason = { because, rule: 'dismount-copy', why };
   const wasMounted = copy.state.value === 'mounted';
   const values = { ...copyNamesOf(context, copy), wasMounted };
-  const since = context.record('copy-dismounted', copy.id, values, reason);
+  const cause = context.record('copy-dismounted', copy.id, values, reason);
   if (wasMounted && copy.lag > 0) copy.replayedLog = newestLogAtTime(context, copy, context.at);
-  copy.state = { value: 'passive', since };
+  copy.state = { value: 'passive', cause };
 }
 
 /** Returns the database and node names that identify a copy in events and labels. */
@@ -177,6 +177,6 @@ export function copyNamesOf(
   { plan, world }: Pick<RunContext, 'plan' | 'world'>,
   copy: DatabaseCopy,
 ): { readonly database: string; readonly node: string } {
-  const database = plan.movingDatabases[copy.database]?.id ?? '';
+  const database = plan.dagDatabases[copy.database]?.id ?? '';
   return { database, node: serverHostingCopy(world, copy).id };
 }

@@ -19,8 +19,8 @@ export function latestActiveServerRecord(
   members: readonly Node[],
   database: number,
 ): ValueWithCause<number> {
-  const records = members.flatMap(({ actives }) => actives[database] ?? []);
-  return records.reduce((latest, record) => (record.since > latest.since ? record : latest));
+  const records = members.flatMap(({ activeServers }) => activeServers[database] ?? []);
+  return records.reduce((latest, record) => (record.cause > latest.cause ? record : latest));
 }
 
 /** Returns the index of the server that the members believe has the active copy. */
@@ -34,7 +34,7 @@ function activeCopy(context: RunContext, members: readonly Node[], database: num
     ({ state, disk, node }) =>
       state.value !== 'passive' &&
       disk.value === 'works' &&
-      members.some(({ number }) => number === node),
+      members.some(({ index }) => index === node),
   );
   const activeServerIndex = getActiveServerIndex(members, database);
   // A server that was absent can still record a removed copy as the active one.
@@ -59,7 +59,7 @@ export function getCopyActivationBlocker(
   copy: DatabaseCopy,
 ): CopyActivationBlocker | null {
   if (copy.disk.value !== 'works') return copy.disk.value;
-  if (!members.some(({ number }) => number === copy.node)) return 'unavailable';
+  if (!members.some(({ index }) => index === copy.node)) return 'unavailable';
   return copy.movement.value === 'on' ? null : 'suspended';
 }
 
@@ -139,7 +139,7 @@ export function selectBestCopy(
       : undefined;
   // Across a network partition, these servers cannot know which logs the active copy has written.
   const isActiveUnreachable = !isHostMember && active.state.value === 'mounted';
-  const lastLog = isActiveUnreachable ? active.mountedAt : newestLogAtTime(context, active, at);
+  const lastLog = isActiveUnreachable ? active.logAtMount : newestLogAtTime(context, active, at);
   const usable = databaseCopiesOf(world, database).filter(
     (copy) => !getCopyActivationBlocker(members, copy),
   );

@@ -40,9 +40,9 @@ const dagTasks = {
     priority: TASK_PRIORITY.decision,
     run: nodeTaskHandler(grantMountPermission),
   },
-  'active-manager-decides': { priority: TASK_PRIORITY.decision, run: activateBestCopy },
-  'late-copy-hurries': { priority: TASK_PRIORITY.timeOut, run: databaseCopyTask(startPlayDown) },
-  'purge-is-replayed': {
+  'best-copy-selection': { priority: TASK_PRIORITY.decision, run: activateBestCopy },
+  'play-down-starts': { priority: TASK_PRIORITY.timeOut, run: databaseCopyTask(startPlayDown) },
+  'lagged-purge-replay-due': {
     priority: TASK_PRIORITY.timeOut,
     run: databaseCopyTask(replayLaggedMailboxDeletion),
   },
@@ -67,9 +67,9 @@ export const dagSubsystem: Subsystem = {
     nodes: baseState.nodes.map((node): Node => ({
       ...node,
       mayMount: initialValueWithoutCause(true),
-      lastPermitted: INITIAL_EVENT_ID,
+      lastMountPermitEventId: INITIAL_EVENT_ID,
       copyObstacles: databases.map(() => ''),
-      actives: databases.map(({ copies }) =>
+      activeServers: databases.map(({ copies }) =>
         initialValueWithoutCause(nodes.indexOf(copies[0]?.node ?? '')),
       ),
     })),
@@ -85,13 +85,13 @@ export const dagSubsystem: Subsystem = {
         state: initialValueWithoutCause(index === 0 ? 'mounted' : 'passive'),
         log: INITIAL_LOG_NUMBER - lacks,
         logsSince: 0,
-        needs: null,
+        oldestRequiredLog: null,
         replaysUntil: 0,
-        mountedAt: 0,
+        logAtMount: 0,
         lag,
-        hurriesFrom: null,
+        playDownStartsAt: null,
         replayedLog: null,
-        purged: null,
+        replayedPurgeEventId: null,
         refused: null,
       })),
     ),

@@ -27,11 +27,13 @@ function laggedReplayTimeOf(
   copy: DatabaseCopy,
   writtenAt: Instant,
 ): Instant {
-  const { lag, hurriesFrom } = copy;
+  const { lag, playDownStartsAt } = copy;
   const { logGenerationPeriod, replayDurationPerLog } = plan.scenario.parameters;
-  if (hurriesFrom === null) return writtenAt + lag;
-  const queuedLogs = Math.ceil(Math.max(0, writtenAt - hurriesFrom + lag) / logGenerationPeriod);
-  return Math.min(writtenAt + lag, hurriesFrom + queuedLogs * replayDurationPerLog);
+  if (playDownStartsAt === null) return writtenAt + lag;
+  const queuedLogs = Math.ceil(
+    Math.max(0, writtenAt - playDownStartsAt + lag) / logGenerationPeriod,
+  );
+  return Math.min(writtenAt + lag, playDownStartsAt + queuedLogs * replayDurationPerLog);
 }
 
 /** True if a copy is suspended or its server is not running. */
@@ -41,27 +43,27 @@ const isReplayPaused = ({ world }: ReadContext, copy: DatabaseCopy): boolean =>
 /** Permanently deletes a mailbox from a mounted database, or returns why that is not possible. */
 export function purgeMailbox(context: RunContext, database: string): Refusal | null {
   const { plan, world, at } = context;
-  const { number } = getOrThrow(plan.parts, database);
-  const copies = databaseCopiesOf(world, number);
+  const { index } = getOrThrow(plan.parts, database);
+  const copies = databaseCopiesOf(world, index);
   const mounted = copies.find(isMounted);
   if (!mounted)
     return createRefusal(
       'not-online',
       `${database} is not mounted, so you cannot delete a mailbox from it.`,
     );
-  const earlier = world.purges[number];
+  const earlier = world.purges[index];
   const isPending = (copy: DatabaseCopy): boolean =>
-    copy.lag > 0 && hasDatabaseFiles(copy) && copy.purged !== earlier?.since;
+    copy.lag > 0 && hasDatabaseFiles(copy) && copy.replayedPurgeEventId !== earlier?.cause;
   if (earlier && copies.some(isPending))
     return createRefusal(
       'already-so',
       `You can simulate only one deletion at a time. Wait until the lagged copy of ${database} has replayed the previous deletion.`,
     );
   const reason = eventReasonForUserAction();
-  const since = context.record('purged-by-mistake', database, { database }, reason);
+  const cause = context.record('purged-by-mistake', database, { database }, reason);
   const log = newestLogAtTime(context, mounted, at);
   const missedBy = copies.filter(({ logsSince }) => logsSince === null).map(({ id }) => id);
-  world.purges = { ...world.purges, [number]: { at, since, log, missedBy } };
+  world.purges = { ...world.purges, [index]: { at, cause, log, missedBy } };
   return null;
 }
 
@@ -95,7 +97,7 @@ export function stillHasPurgedMailbox(
   const isPaused =
     copy.lag > 0 && (isReplayPaused(readContext, copy) || !hasReceivedPurge(readContext, copy));
   return (
-    copy.purged !== purge.since &&
+    copy.replayedPurgeEventId !== purge.cause &&
     (isPaused || laggedReplayTimeOf(readContext, copy, purge.at) > at)
   );
 }
@@ -103,11 +105,11 @@ export function stillHasPurgedMailbox(
 /** Ends or cancels automatic play-down. The logs that it has replayed stay replayed. */
 function endPlayDown(context: RunContext, copy: DatabaseCopy): void {
   const { at, parameters } = context;
-  if (copy.hurriesFrom !== null && copy.hurriesFrom <= at) {
+  if (copy.playDownStartsAt !== null && copy.playDownStartsAt <= at) {
     const queuedLogs = remainingReplayTime(context, copy, at) / parameters.replayDurationPerLog;
     copy.replayedLog = newestLogAtTime(context, copy, at) - Math.ceil(queuedLogs);
   }
-  copy.hurriesFrom = null;
+  copy.playDownStartsAt = null;
 }
 
 /** Schedules a lagged copy's automatic play-down and its delayed replay of a mailbox deletion. */
@@ -116,25 +118,30 @@ export function recheckLaggedCopy(context: RunContext, copy: DatabaseCopy): void
   if (copy.lag === 0) return;
   const purge = world.purges[copy.database];
   // A mounted copy applies a deletion immediately.
-  if (purge && copy.state.value === 'mounted') copy.purged = purge.since;
-  if (copy.state.value !== 'passive') return context.cancel('late-copy-hurries', copy);
+  if (purge && copy.state.value === 'mounted') copy.replayedPurgeEventId = purge.cause;
+  if (copy.state.value !== 'passive') return context.cancel('play-down-starts', copy);
   const nonLaggedCopies = databaseCopiesOf(world, copy.database).filter(({ lag }) => lag === 0);
   const hasTooFewCopies =
     nonLaggedCopies.filter((other) => logSourceOf(context, other)).length < MIN_HEALTHY_COPIES;
   const isReplaying =
     copy.movement.value !== 'removed' && hasDatabaseFiles(copy) && !isReplayPaused(context, copy);
-  if (hasTooFewCopies && isReplaying) copy.hurriesFrom ??= at + PLAY_DOWN_DELAY;
+  if (hasTooFewCopies && isReplaying) copy.playDownStartsAt ??= at + PLAY_DOWN_DELAY;
   else endPlayDown(context, copy);
-  if (copy.hurriesFrom !== null && copy.hurriesFrom > at)
-    context.schedule(copy.hurriesFrom, 'late-copy-hurries', copy);
-  else context.cancel('late-copy-hurries', copy);
-  if (purge && isReplaying && copy.purged !== purge.since && hasReceivedPurge(context, copy))
+  if (copy.playDownStartsAt !== null && copy.playDownStartsAt > at)
+    context.schedule(copy.playDownStartsAt, 'play-down-starts', copy);
+  else context.cancel('play-down-starts', copy);
+  if (
+    purge &&
+    isReplaying &&
+    copy.replayedPurgeEventId !== purge.cause &&
+    hasReceivedPurge(context, copy)
+  )
     context.schedule(
       Math.max(at, laggedReplayTimeOf(context, copy, purge.at)),
-      'purge-is-replayed',
+      'lagged-purge-replay-due',
       copy,
     );
-  else context.cancel('purge-is-replayed', copy);
+  else context.cancel('lagged-purge-replay-due', copy);
 }
 
 export function startPlayDown(context: RunContext, copy: DatabaseCopy): void {
@@ -148,8 +155,9 @@ export function startPlayDown(context: RunContext, copy: DatabaseCopy): void {
 /** Replays a mailbox deletion on a lagged copy, when the lag has elapsed or the copy mounts. */
 export function replayLaggedMailboxDeletion(context: RunContext, copy: DatabaseCopy): void {
   const purge = context.world.purges[copy.database];
-  if (!purge || copy.purged === purge.since || !hasReceivedPurge(context, copy)) return;
-  copy.purged = purge.since;
+  if (!purge || copy.replayedPurgeEventId === purge.cause || !hasReceivedPurge(context, copy))
+    return;
+  copy.replayedPurgeEventId = purge.cause;
   const values = { copy: copy.id, afterMs: context.at - purge.at };
   const reason = { because: causeIdsOf(purge), rule: 'replay-logs' };
   context.record('purge-replayed-late', copy.id, values, reason);

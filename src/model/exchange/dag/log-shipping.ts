@@ -51,9 +51,9 @@ export function updateCopyLogPosition(context: RunContext, copy: DatabaseCopy): 
     setNewestLog(context, copy, isSourceMounted ? newestLogAtTime(context, source, at) : newestLog);
     copy.logsSince = isSourceMounted ? at : null;
   }
-  if (copy.needs !== null) fetchLastLogs(context, copy);
-  if (!source) copy.needs ??= newestLog;
-  else if (copy.replaysUntil <= at) copy.needs = null;
+  if (copy.oldestRequiredLog !== null) fetchLastLogs(context, copy);
+  if (!source) copy.oldestRequiredLog ??= newestLog;
+  else if (copy.replaysUntil <= at) copy.oldestRequiredLog = null;
 }
 
 /** Returns the replay time that a copy needs before it can mount, including any replay lag. */
@@ -63,13 +63,13 @@ export function remainingReplayTime(
   at: Instant,
 ): Milliseconds {
   const { logGenerationPeriod, replayDurationPerLog } = readContext.plan.scenario.parameters;
-  const { lag, hurriesFrom, replaysUntil, replayedLog } = copy;
+  const { lag, playDownStartsAt, replaysUntil, replayedLog } = copy;
   if (lag === 0) return Math.max(0, replaysUntil - at);
   const queuedLogs = Math.min(
     newestLogAtTime(readContext, copy, at) - (replayedLog ?? -Infinity),
     Math.floor(lag / logGenerationPeriod),
   );
-  const playedDownFor = at - Math.min(hurriesFrom ?? at, at);
+  const playedDownFor = at - Math.min(playDownStartsAt ?? at, at);
   return Math.max(0, queuedLogs * replayDurationPerLog - playedDownFor);
 }
 
@@ -80,15 +80,15 @@ function copiesBlockingTruncation(
 ): readonly DatabaseCopy[] {
   const newest = copy.logsSince === null ? newestLogAtTime(context, copy, context.at) : Infinity;
   return databaseCopiesOf(context.world, copy.database).filter(
-    ({ needs }) => needs !== null && needs < newest,
+    ({ oldestRequiredLog }) => oldestRequiredLog !== null && oldestRequiredLog < newest,
   );
 }
 
 /** Returns when the given copies will all have caught up, or Infinity if one is disconnected. */
-function caughtUpAt(context: RunContext, stragglers: readonly DatabaseCopy[]): Instant {
+function caughtUpAt(context: RunContext, blockingCopies: readonly DatabaseCopy[]): Instant {
   return Math.max(
     context.at,
-    ...stragglers.map((copy) => (logSourceOf(context, copy) ? copy.replaysUntil : Infinity)),
+    ...blockingCopies.map((copy) => (logSourceOf(context, copy) ? copy.replaysUntil : Infinity)),
   );
 }
 
@@ -98,16 +98,18 @@ export function recheckCopyDiskSpace(context: RunContext, copy: DatabaseCopy): v
   const { logGenerationPeriod, copyDiskRoom } = parameters;
   // A capacity of 0 means that the disk never fills, so there is nothing to schedule or cancel.
   if (copyDiskRoom === 0) return;
-  const stragglers = copiesBlockingTruncation(context, copy);
+  const blockingCopies = copiesBlockingTruncation(context, copy);
   const isFull = copy.disk.value === 'full';
   const isFilling = copy.disk.value === 'works' && copy.logsSince !== null;
-  const oldestNeededLog = Math.min(...stragglers.map(({ needs }) => needs ?? Infinity));
+  const oldestNeededLog = Math.min(
+    ...blockingCopies.map(({ oldestRequiredLog }) => oldestRequiredLog ?? Infinity),
+  );
   const logsUntilFull = Math.max(
     0,
     oldestNeededLog + copyDiskRoom - newestLogAtTime(context, copy, at),
   );
   const fullAt = isFilling ? at + logsUntilFull * logGenerationPeriod : Infinity;
-  const freeAt = caughtUpAt(context, stragglers);
+  const freeAt = caughtUpAt(context, blockingCopies);
   scheduleOrCancel(context, 'copy-disk-fills', copy, fullAt < freeAt ? fullAt : Infinity);
   scheduleOrCancel(context, 'copy-disk-empties', copy, isFull ? freeAt : Infinity);
 }
@@ -123,15 +125,15 @@ function scheduleOrCancel(
 }
 
 export function markCopyDiskFull(context: RunContext, copy: DatabaseCopy): void {
-  const [straggler] = copiesBlockingTruncation(context, copy).toSorted(
-    (a, b) => Number(a.needs) - Number(b.needs),
+  const [blockingCopy] = copiesBlockingTruncation(context, copy).toSorted(
+    (a, b) => Number(a.oldestRequiredLog) - Number(b.oldestRequiredLog),
   );
-  if (!straggler || copy.disk.value !== 'works') return;
-  const { service } = serverHostingCopy(context.world, straggler);
-  const because = causeIdsOf(straggler.movement, straggler.disk, service);
+  if (!blockingCopy || copy.disk.value !== 'works') return;
+  const { service } = serverHostingCopy(context.world, blockingCopy);
+  const because = causeIdsOf(blockingCopy.movement, blockingCopy.disk, service);
   const reason = { because, rule: 'keep-logs' };
-  const values = { copy: copy.id, for: straggler.id };
-  copy.disk = { value: 'full', since: context.record('copy-disk-filled', copy.id, values, reason) };
+  const values = { copy: copy.id, for: blockingCopy.id };
+  copy.disk = { value: 'full', cause: context.record('copy-disk-filled', copy.id, values, reason) };
 }
 
 export function truncateLogsOnFullDisk(context: RunContext, copy: DatabaseCopy): void {
@@ -144,6 +146,6 @@ export function truncateLogsOnFullDisk(context: RunContext, copy: DatabaseCopy):
     copies.flatMap((other) => [other.movement, serverHostingCopy(world, other).service]),
   );
   const reason = { because, rule: 'delete-logs' };
-  const since = context.record('copy-disk-emptied', copy.id, { copy: copy.id }, reason);
-  copy.disk = { value: 'works', since };
+  const cause = context.record('copy-disk-emptied', copy.id, { copy: copy.id }, reason);
+  copy.disk = { value: 'works', cause };
 }

@@ -38,14 +38,14 @@ export function recordNoMountableCopy(
 ): void {
   if (!hasUnreportedMountBlockers(context, members, database)) return;
   const { plan, world } = context;
-  const id = plan.movingDatabases[database]?.id ?? '';
+  const id = plan.dagDatabases[database]?.id ?? '';
   const obstacles = listObstacles(context, members, database);
   const because = causeIdsOf(
     databaseCopiesOf(world, database).flatMap((copy) => {
       const { service, system, mayMount } = serverHostingCopy(world, copy);
       return [copy.disk, copy.state, copy.movement, service, system, mayMount];
     }),
-    ...members.map(({ peersSince }) => peersSince),
+    ...members.map(({ peersChangeEventId }) => peersChangeEventId),
   );
   for (const node of members) node.copyObstacles = node.copyObstacles.with(database, obstacles);
   context.record(

@@ -85,12 +85,12 @@ export function startReseed(context: RunContext, copy: DatabaseCopy): Refusal | 
     wasRemoved: copy.movement.value === 'removed',
   };
   const reason = eventReasonForUserAction(copy.disk, copy.movement);
-  const since = context.record('copy-reseed-started', copy.id, values, reason);
-  copy.disk = { value: 'seeding', since };
-  copy.movement = { value: 'on', since };
+  const cause = context.record('copy-reseed-started', copy.id, values, reason);
+  copy.disk = { value: 'seeding', cause };
+  copy.movement = { value: 'on', cause };
   // From now on, the other copies have to keep only the logs that are newer than the seed.
   copy.log = newestLogAtTime(context, seedSourceOf(context, copy) ?? copy, context.at);
-  copy.needs = copy.log;
+  copy.oldestRequiredLog = copy.log;
   context.schedule(context.at + takesMs, 'copy-reseed-ends', copy);
   return null;
 }
@@ -115,14 +115,14 @@ export function endReseed(context: RunContext, copy: DatabaseCopy): void {
     databaseCopiesOf(world, copy.database).map(({ state }) => state),
   );
   const values = { ...copyNamesOf(context, copy), isComplete };
-  const since = context.record('copy-reseed-ended', copy.id, values, {
+  const cause = context.record('copy-reseed-ended', copy.id, values, {
     because,
     rule: 'seed-copy',
   });
-  copy.disk = { value: isComplete ? 'works' : 'empty', since };
+  copy.disk = { value: isComplete ? 'works' : 'empty', cause };
   if (!isComplete) return;
   copy.log = newestLogAtTime(context, seedSourceOf(context, copy) ?? copy, at);
   // Even a lagged copy starts from the present state of the database.
   copy.replayedLog = copy.log;
-  copy.purged = world.purges[copy.database]?.since ?? null;
+  copy.replayedPurgeEventId = world.purges[copy.database]?.cause ?? null;
 }

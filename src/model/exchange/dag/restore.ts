@@ -52,13 +52,13 @@ export function replaceCopyDisk(context: RunContext, copy: DatabaseCopy): Refusa
   const refusal = replaceDiskRefusal(context, copy);
   if (refusal) return refusal;
   const values = { ...copyNamesOf(context, copy), canReseed: hasSurvivingCopy(context, copy) };
-  const since = context.record(
+  const cause = context.record(
     'copy-disk-replaced',
     copy.id,
     values,
     eventReasonForUserAction(copy.disk),
   );
-  copy.disk = { value: 'empty', since };
+  copy.disk = { value: 'empty', cause };
   return null;
 }
 
@@ -83,13 +83,13 @@ export function startCopyRestore(context: RunContext, copy: DatabaseCopy): Refus
   if (refusal) return refusal;
   const takesMs = context.parameters.restoreDuration;
   const values = { ...copyNamesOf(context, copy), takesMs };
-  const since = context.record(
+  const cause = context.record(
     'database-restore-started',
     copy.id,
     values,
     eventReasonForUserAction(copy.disk),
   );
-  copy.disk = { value: 'restoring', since };
+  copy.disk = { value: 'restoring', cause };
   context.schedule(context.at + takesMs, 'copy-restore-ends', copy);
   return null;
 }
@@ -109,8 +109,8 @@ export function endCopyRestore(context: RunContext, copy: DatabaseCopy): void {
   const missing = isComplete ? Math.max(0, copy.log - INITIAL_LOG_NUMBER) : 0;
   const values = { ...copyNamesOf(context, copy), isComplete, missing };
   const reason = { because: causeIdsOf(copy.disk, system), rule: 'restore-backup' };
-  const since = context.record('database-restore-ended', copy.id, values, reason);
-  copy.disk = { value: isComplete ? 'works' : 'empty', since };
+  const cause = context.record('database-restore-ended', copy.id, values, reason);
+  copy.disk = { value: isComplete ? 'works' : 'empty', cause };
   if (!isComplete) return;
   copy.log = INITIAL_LOG_NUMBER;
   // The backup is older than any deletion.

@@ -24,19 +24,19 @@ export interface DatabaseCopy extends ScheduledTaskTarget {
   log: number;
   logsSince: Instant | null;
   /** The oldest log that this copy still needs, which the other copies must not truncate. */
-  needs: number | null;
+  oldestRequiredLog: number | null;
   /** The time at which the copy finishes replaying its backlog. */
   replaysUntil: Instant;
   /** The number of the copy's newest log when it was last mounted. */
-  mountedAt: number;
+  logAtMount: number;
   /** The replay lag of a lagged copy. */
   readonly lag: Milliseconds;
   /** The time at which a lagged copy's automatic play-down starts, or null. */
-  hurriesFrom: Instant | null;
+  playDownStartsAt: Instant | null;
   /** The newest log that a lagged copy has replayed early, by play-down or by being mounted. */
   replayedLog: number | null;
   /** The last permanent mailbox deletion that this copy has replayed. */
-  purged: EventId | null;
+  replayedPurgeEventId: EventId | null;
   /** The number of logs missing when Active Manager refused to mount this copy, if it did. */
   refused: number | null;
   /** The candidate servers, best first, when Active Manager last selected this copy. */
@@ -50,7 +50,7 @@ interface Purge {
   /** The IDs of the copies that were receiving no logs at that time. */
   readonly missedBy: readonly string[];
   readonly at: Instant;
-  readonly since: EventId;
+  readonly cause: EventId;
 }
 
 declare module '../../subsystem.ts' {
@@ -61,13 +61,13 @@ declare module '../../subsystem.ts' {
   }
   interface Node {
     /** The active server of each database, according to this node's cluster database. */
-    actives: readonly ValueWithCause<number>[];
+    activeServers: readonly ValueWithCause<number>[];
     /** For each database, the last reported reasons why it cannot mount. Empty if none. */
     copyObstacles: readonly string[];
     /** True if Datacenter Activation Coordination allows this node to mount databases. */
     mayMount: ValueWithCause<boolean>;
     /** The event that last allowed this node to mount databases, before it restarted. */
-    lastPermitted: EventId;
+    lastMountPermitEventId: EventId;
   }
 }
 
@@ -93,7 +93,7 @@ export const isMounted = ({ state }: DatabaseCopy): boolean => state.value === '
 
 /** True if the copy's own server records it as the active copy, whether or not it is mounted. */
 export const isActiveCopy = (world: World, copy: DatabaseCopy): boolean =>
-  serverHostingCopy(world, copy).actives[copy.database]?.value === copy.node;
+  serverHostingCopy(world, copy).activeServers[copy.database]?.value === copy.node;
 
 /** Returns a copy's newest log at a given time. All databases fill logs at the same rate. */
 export function newestLogAtTime(
@@ -131,7 +131,7 @@ export function logSourceOf(
   return copies.find((other) => {
     const sourceServer = serverHostingCopy(world, other);
     return (
-      other.node === node.actives[copy.database]?.value &&
+      other.node === node.activeServers[copy.database]?.value &&
       hasDatabaseFiles(other) &&
       other.state.value === 'passive' &&
       sourceServer.system.value === 'up' &&
@@ -146,7 +146,7 @@ export function partitionMembersIfStable(context: RunContext, partition: number)
   const members = getResponsiveMembers(context, partition);
   const isUnsettled = members.some(
     (node) =>
-      node.agreement.value !== 'settled' ||
+      node.membershipStage.value !== 'settled' ||
       world.nodes.some(
         (other) =>
           other.service.value === 'joining' && canReachNode(plan, world, node, other).holds,

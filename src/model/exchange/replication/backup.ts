@@ -23,7 +23,7 @@ export function backUpStorageGroup(
   const currentLog = currentLogAtTime(group.stream, context.at);
   // An incremental backup copies only the logs.
   const sizeFraction =
-    type === 'incremental' ? (currentLog - group.deleted) / DATABASE_SIZE_IN_LOGS : 1;
+    type === 'incremental' ? (currentLog - group.truncatedThrough) / DATABASE_SIZE_IN_LOGS : 1;
   const refusal = performBackup(
     context,
     database,
@@ -68,17 +68,18 @@ export function truncateLogsAfterBackup(
     const { open, inspected, replayed } = currentLogPosition(copyContext);
     const unneededThrough = Math.min(backup.through, open - context.parameters.checkpointDepthLogs);
     const hasCopy = copyState.files.value !== 'none';
-    const releasedThrough = copy.kind.keptBy === 'standby' ? inspected : replayed;
+    const releasedThrough = copy.kind.hostKind === 'standby' ? inspected : replayed;
     const truncateThrough = hasCopy ? Math.min(unneededThrough, releasedThrough) : unneededThrough;
-    const logs = Math.max(0, truncateThrough - group.deleted);
+    const logs = Math.max(0, truncateThrough - group.truncatedThrough);
     const keptForCopy = Math.max(0, unneededThrough - truncateThrough);
     const logsOnCopy = Math.max(
       0,
-      (hasCopy ? Math.min(truncateThrough, replayed) : truncateThrough) - group.deletedOnCopy,
+      (hasCopy ? Math.min(truncateThrough, replayed) : truncateThrough) -
+        group.truncatedThroughOnCopy,
     );
-    group.deleted += logs;
-    group.deletedOnCopy += logsOnCopy;
-    group.hasDeleted ||= logs > 0;
+    group.truncatedThrough += logs;
+    group.truncatedThroughOnCopy += logsOnCopy;
+    group.hasTruncatedLogs ||= logs > 0;
     const because = causeIdsOf(backupEventId, copyState.suspended, files.state);
     const values = { group: id, logs, logsOnCopy, keptForCopy, hasCopy };
     context.record('logs-deleted', id, values, { because, rule: 'delete-logs' });
@@ -94,13 +95,13 @@ export function usePassiveLogsForRestore(copyContext: PassiveCopyRunContext): vo
   const { stream } = copyContext.group;
   files.copiedLogs = null;
   if (files.logsSinceBackup.value === 'kept') return;
-  const hasAllLogs = copyState.oldest <= currentLogAtTime(stream, files.backupAt);
+  const hasAllLogs = copyState.seedStartLog <= currentLogAtTime(stream, files.backupAt);
   if (!hasAllLogs || !isCopyMountable(copyState) || !canAccessPassiveDisks(copyContext).holds)
     return;
   const closedAt = logCloseTime(stream, currentLogPosition(copyContext).inspected);
   files.copiedLogs = {
     // A log that was closed before the run started covers everything up to time 0.
     until: closedAt === Number.NEGATIVE_INFINITY ? 0 : closedAt,
-    since: [copyState.files.since, copyState.suspended.since, copyState.followsSince],
+    causes: [copyState.files.cause, copyState.suspended.cause, copyState.replicationStartEventId],
   };
 }

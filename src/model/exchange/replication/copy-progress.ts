@@ -43,7 +43,7 @@ export interface ReplicationState {
   /** The first log still to be copied that is corrupt or missing. */
   readonly damaged: {
     readonly log: LogNumber;
-    readonly since: EventId;
+    readonly cause: EventId;
     readonly isMissing: boolean;
   } | null;
 }
@@ -52,9 +52,9 @@ export function replicationStateOf({ plan, world, copy }: PassiveCopyContext): R
   const group = getStorageGroup(world, copy.group);
   const state = getPassiveCopy(world, copy);
   const damaged = databaseFilesOf(world, copy.group.database)
-    .damagedLogs.map(({ at, since, missing }) => ({
+    .damagedLogs.map(({ at, cause, missing }) => ({
       log: currentLogAtTime(group.stream, at),
-      since,
+      cause,
       isMissing: missing !== undefined,
     }))
     .find(({ log }) => log >= state.copying.next);
@@ -177,8 +177,10 @@ function catchUpLogOf(replicationState: ReplicationState, at: Instant): LogNumbe
 }
 
 /** Returns the first permanent mailbox deletion that the passive copy has not yet replayed. */
-export function pendingMailboxDeletionOf({ deeds }: StorageGroup): LoggedChange | undefined {
-  return deeds.find(({ kind, isReplayed }) => kind === 'purge' && !isReplayed);
+export function pendingMailboxDeletionOf({
+  loggedChanges,
+}: StorageGroup): LoggedChange | undefined {
+  return loggedChanges.find(({ kind, isReplayed }) => kind === 'purge' && !isReplayed);
 }
 
 /** Returns the corrupt log that will fail inspection, if any. A missing log is not rejected. */
@@ -202,18 +204,21 @@ function logRejectedAt(replicationState: ReplicationState): Instant | null {
 /** Schedules a copy's upcoming events, such as becoming healthy or catching up. */
 export function scheduleCopyProgressEvents(copyContext: PassiveCopyRunContext): void {
   const { context, copy, group } = copyContext;
-  const { copying, proof, isBehind } = copyContext.copyState;
+  const { copying, initializingUntilLog, isBehind } = copyContext.copyState;
   const replicationState = replicationStateOf(copyContext);
   const copyTimes = logCopyTimes(replicationState);
   const catchUpLog =
     isBehind && copying.from !== null ? catchUpLogOf(replicationState, context.at) : null;
   const purge = pendingMailboxDeletionOf(group);
   const taskTimes = {
-    'copy-proves': proof === null ? null : logProcessingEndTime(copying, copyTimes, proof),
+    'copy-initialized':
+      initializingUntilLog === null
+        ? null
+        : logProcessingEndTime(copying, copyTimes, initializingUntilLog),
     'copy-catches-up':
       catchUpLog === null ? null : logProcessingEndTime(copying, copyTimes, catchUpLog),
-    'purge-arrives': purge ? logReplayTime(replicationState, purge.log) : null,
-    'log-is-refused': logRejectedAt(replicationState),
+    'purge-replay-due': purge ? logReplayTime(replicationState, purge.log) : null,
+    'corrupt-log-rejected': logRejectedAt(replicationState),
   } as const;
   for (const [task, at] of Object.entries(taskTimes) as [keyof typeof taskTimes, Instant | null][])
     if (at !== null && at >= context.at && at < Number.POSITIVE_INFINITY)
@@ -226,22 +231,29 @@ function logArrivalCausesOf(
   { world, group, copyState }: PassiveCopyRunContext,
   log: LogNumber,
 ): readonly EventId[] {
-  const changes = group.deeds.filter((change) => change.log === log);
-  return causeIdsOf(copyState.followsSince, userActivityEventIds(world), changes);
+  const changes = group.loggedChanges.filter((change) => change.log === log);
+  return causeIdsOf(copyState.replicationStartEventId, userActivityEventIds(world), changes);
 }
 
 /** Marks a copy as healthy once its first log since starting has been copied and inspected. */
 export function markCopyHealthy(copyContext: PassiveCopyRunContext): void {
   const { context, copy, copyState } = copyContext;
-  const { proof, copying } = copyState;
+  const { initializingUntilLog, copying } = copyState;
   if (
-    proof === null ||
-    logProcessingEndTime(copying, logCopyTimes(replicationStateOf(copyContext)), proof) > context.at
+    initializingUntilLog === null ||
+    logProcessingEndTime(
+      copying,
+      logCopyTimes(replicationStateOf(copyContext)),
+      initializingUntilLog,
+    ) > context.at
   )
     return;
-  copyState.proof = null;
-  const reason = { because: logArrivalCausesOf(copyContext, proof), rule: 'copy-logs' };
-  context.record('copy-healthy', copy.id, { group: copy.id, log: proof }, reason);
+  copyState.initializingUntilLog = null;
+  const reason = {
+    because: logArrivalCausesOf(copyContext, initializingUntilLog),
+    rule: 'copy-logs',
+  };
+  context.record('copy-healthy', copy.id, { group: copy.id, log: initializingUntilLog }, reason);
 }
 
 /** Records that the copy queue is empty again. */
@@ -264,7 +276,10 @@ export function recordMailboxDeletionReported({
   const purge = pendingMailboxDeletionOf(group);
   if (!purge || copyState.replaying.from === null) return;
   const values = { group: id, afterMs: context.at - purge.at };
-  const reason = { because: causeIdsOf(purge, copyState.followsSince), rule: 'notice-purge' };
+  const reason = {
+    because: causeIdsOf(purge, copyState.replicationStartEventId),
+    rule: 'notice-purge',
+  };
   context.record('purge-noticed', id, values, reason);
 }
 
@@ -274,7 +289,7 @@ export function recordMailboxDeletionReplayed(copyContext: PassiveCopyRunContext
   const { id } = copyContext.copy;
   const purge = pendingMailboxDeletionOf(group);
   if (!purge || logReplayTime(replicationStateOf(copyContext), purge.log) > context.at) return;
-  group.deeds = group.deeds.map((change): LoggedChange =>
+  group.loggedChanges = group.loggedChanges.map((change): LoggedChange =>
     change === purge ? { ...change, isReplayed: true } : change,
   );
   const values = { group: id, afterMs: context.at - purge.at };
@@ -294,5 +309,5 @@ export function rejectCorruptLog(copyContext: PassiveCopyRunContext): void {
     because: causeIdsOf(rejected, logArrivalCausesOf(copyContext, log)),
     rule: 'copy-logs',
   };
-  copyState.files = { value: 'ended', since: context.record('log-refused', id, values, reason) };
+  copyState.files = { value: 'ended', cause: context.record('log-refused', id, values, reason) };
 }

@@ -48,7 +48,7 @@ function nodeWithDisks(
   [disk = 0]: readonly number[],
   fallback: Node,
 ): Node {
-  return world.nodes[plan.homeOf[disk] ?? -1] ?? fallback;
+  return world.nodes[plan.localNodeOf[disk] ?? -1] ?? fallback;
 }
 
 /** Returns the node that hosts the passive copy. In a cluster, this changes with each failover. */
@@ -57,7 +57,7 @@ export function passiveCopyHostOf(copyContext: PassiveCopyContext): Node {
   return nodeWithDisks(
     copyContext,
     getPassiveCopy(world, copy).disks,
-    world.nodes[copy.keeper] as Node,
+    world.nodes[copy.initialOwnerIndex] as Node,
   );
 }
 
@@ -129,14 +129,14 @@ export function canReadActiveLogs(copyContext: PassiveCopyContext): ConditionRes
  */
 export function isOldActiveCopyDismounted(copyContext: PassiveCopyContext): ConditionResult {
   const { kind, group } = copyContext.copy;
-  if (kind.keptBy !== 'cluster') return CONDITION_MET;
+  if (kind.hostKind !== 'cluster') return CONDITION_MET;
   const copyHost = passiveCopyHostOf(copyContext);
   const { service } = copyHost;
   const isDismounted = !nodeReportsResourceOnline(copyContext.world, copyHost, group.database);
   // List the cluster service as a cause only if it stopped. Otherwise the failover is the cause.
   return isDismounted && service.value !== 'stopped'
     ? CONDITION_MET
-    : conditionResultFromEvent(isDismounted, service.since);
+    : conditionResultFromEvent(isDismounted, service.cause);
 }
 
 /** A replication condition, with the copy status to report if it is the first that fails. */
@@ -146,57 +146,57 @@ type CopyCondition = readonly [
 ];
 
 /** The name of the replication condition that requires the copy to have no diverged logs. */
-export const NO_DIVERGED_LOGS_CONDITION_NAME = 'its logs match those of the active copy';
+export const NO_DIVERGED_LOGS_CONDITION_NAME = 'the copy has no diverged logs';
 
 const RESEED_MESSAGE = 'The passive copy must be reseeded.';
 
 /** The conditions for replaying logs that are already copied. */
 const REPLAY_CONDITIONS: Readonly<Record<string, CopyCondition>> = {
-  'there is a copy': [
+  'a passive copy exists': [
     'Disabled',
     ({ copyState }) =>
       every(
-        conditionMetUnlessBlocked(copyState.fetched?.since ?? null),
+        conditionMetUnlessBlocked(copyState.activationOutcome?.cause ?? null),
         not(checkStateHasValue(copyState.files, 'none')),
       ),
   ],
-  'the Replication service runs': ['Service Down', isReplicationRunning],
-  'its server has no original open': ['Initializing', isOldActiveCopyDismounted],
-  'it is not being seeded': [
+  'the Replication service is running': ['Service Down', isReplicationRunning],
+  'the old active copy is dismounted': ['Initializing', isOldActiveCopyDismounted],
+  'the copy is not being seeded': [
     'Seeding',
-    ({ copyState }) => conditionMetUnlessBlocked(copyState.seeding?.since ?? null),
+    ({ copyState }) => conditionMetUnlessBlocked(copyState.seeding?.cause ?? null),
   ],
-  'nobody has suspended it': [
+  'the copy is not suspended': [
     'Suspended',
     ({ copyState }) => checkStateHasValue(copyState.suspended, false),
   ],
-  'it is sound': [
+  'the copy is usable': [
     'Failed',
     ({ copyState }) =>
       withFailureReason(checkStateHasValue(copyState.files, 'whole', 'ended'), RESEED_MESSAGE),
   ],
-  'its disks answer': ['Failed', canAccessPassiveDisks],
+  'the copy’s disks are accessible': ['Failed', canAccessPassiveDisks],
 };
 
 /** The conditions for copying new logs, which include those for replay. */
 const COPY_CONDITIONS: Readonly<Record<string, CopyCondition>> = {
   ...REPLAY_CONDITIONS,
-  'it can have later logs': [
+  'the copy can receive more logs': [
     'Failed',
     ({ copyState }) =>
       withFailureReason(checkStateHasValue(copyState.files, 'whole'), RESEED_MESSAGE),
   ],
-  'there is room for another log': [
+  'the log disk has space for another log': [
     'Failed',
-    ({ copyState: { lacksRoom, hasRoomSince } }) =>
-      lacksRoom
-        ? conditionResult(false, lacksRoom, 'The log disk of the passive copy is full.')
-        : conditionResult(true, hasRoomSince),
+    ({ copyState: { logDiskFullCauses, logDiskFreedCauses } }) =>
+      logDiskFullCauses
+        ? conditionResult(false, logDiskFullCauses, 'The log disk of the passive copy is full.')
+        : conditionResult(true, logDiskFreedCauses),
   ],
-  'the logs of the original can be read': ['Failed', canReadActiveLogs],
+  'the active copy’s logs are readable': ['Failed', canReadActiveLogs],
   [NO_DIVERGED_LOGS_CONDITION_NAME]: [
     'Initializing',
-    ({ copyState }) => conditionMetUnlessBlocked(copyState.tail?.since ?? null),
+    ({ copyState }) => conditionMetUnlessBlocked(copyState.divergedLogs?.cause ?? null),
   ],
 };
 
@@ -221,7 +221,8 @@ const STATUSES_BEFORE_SP1: Readonly<Partial<Record<CopyStatus, CopyStatus>>> = {
 export function copyStatusOf(passiveCopyContext: PassiveCopyContext): CopyStatus {
   const copyContext = passiveCopyRunContextOf(passiveCopyContext, passiveCopyContext.copy);
   const verdict = evaluateRule(logShippingRule, copyContext);
-  const statusWhileCopying = copyContext.copyState.proof === null ? 'Healthy' : 'Initializing';
+  const statusWhileCopying =
+    copyContext.copyState.initializingUntilLog === null ? 'Healthy' : 'Initializing';
   const status = verdict.holds
     ? statusWhileCopying
     : (COPY_CONDITIONS[verdict.condition]?.[0] ?? 'Failed');
@@ -238,7 +239,7 @@ export function recheckLogShipping(copyContext: PassiveCopyRunContext): void {
     canCopy !== (copyState.copying.from !== null) ||
     canReplay !== (copyState.replaying.from !== null)
   )
-    context.schedule(context.at, 'copy-looks', copy);
+    context.schedule(context.at, 'copy-status-check', copy);
 }
 
 /** Stops or resumes log copying and replay, depending on whether each is currently possible. */
@@ -265,10 +266,10 @@ export function updateLogShipping(copyContext: PassiveCopyRunContext): void {
     : { from: null, next: replayed + 1 };
   if (mayCopy.holds && !wasCopying) {
     const logsToCopy = open - 1 - inspected;
-    copyState.proof = inspected + 1;
+    copyState.initializingUntilLog = inspected + 1;
     copyState.isBehind = logsToCopy > 1;
     const reason = { because: mayCopy.because, rule: logShippingRule.name };
-    copyState.followsSince = context.record(
+    copyState.replicationStartEventId = context.record(
       'copying-started',
       id,
       { group: id, logsToCopy },
@@ -278,7 +279,7 @@ export function updateLogShipping(copyContext: PassiveCopyRunContext): void {
     const status = copyStatusOf(copyContext);
     const { result } = mayCopy;
     // In a cluster, the last failover determines which node hosts the copy, so it is a cause.
-    const failoverCause = kind.keptBy === 'cluster' ? copyState.files.since : [];
+    const failoverCause = kind.hostKind === 'cluster' ? copyState.files.cause : [];
     const reason = {
       because: causeIdsOf(result, failoverCause),
       rule: logShippingRule.name,
@@ -302,19 +303,19 @@ export function setReplicationService(
   if (system.value !== 'up') return refuseOperatingSystemNotRunning(id, system.value);
   if (service.value === value) return refuseAlreadyInState(context.plan, part, value);
   const kind = value === 'running' ? 'replication-service-started' : 'replication-service-stopped';
-  const since = context.record(kind, part, { node: id }, eventReasonForUserAction(service, system));
-  node.replicationService = { value, since };
+  const cause = context.record(kind, part, { node: id }, eventReasonForUserAction(service, system));
+  node.replicationService = { value, cause };
   return null;
 }
 
 /** Starts the Replication service at boot, even if it was stopped manually. */
 export function startReplicationOnBoot(
   { world }: RunContext,
-  { id: since, values }: EventOf<'node-booted'>,
+  { id: cause, values }: EventOf<'node-booted'>,
 ): void {
   const node = getById(world.nodes, values.node);
   if (node.replicationService.value === 'stopped')
-    node.replicationService = { value: 'running', since };
+    node.replicationService = { value: 'running', cause };
 }
 
 /** Returns a refusal if no server is running to accept a replication command, or else null. */
@@ -336,11 +337,11 @@ export function suspendCopy({
   if (copyState.suspended.value) return refuseAlreadyInState(context.plan, id, 'suspended');
   const refusal = noServerRefusal(context.world);
   if (refusal) return refusal;
-  const isReplayed = group.deeds.some(({ kind }) => kind === 'purge');
+  const isReplayed = group.loggedChanges.some(({ kind }) => kind === 'purge');
   const purge = pendingMailboxDeletionOf(group)?.log ?? (isReplayed ? 'replayed' : null);
   const reason = eventReasonForUserAction(copyState.suspended, copyState.files);
-  const since = context.record('copy-suspended', id, { group: id, purge }, reason);
-  copyState.suspended = { value: true, since };
+  const cause = context.record('copy-suspended', id, { group: id, purge }, reason);
+  copyState.suspended = { value: true, cause };
   return null;
 }
 
@@ -353,21 +354,21 @@ export function resumeCopy(copyContext: PassiveCopyRunContext): Refusal | null {
       `${id} is being seeded. Replication resumes automatically when seeding finishes.`,
     );
   if (copyState.activation !== null) return refuseAlreadyInState(plan, id, 'being activated');
-  if (copyState.files.value !== 'whole' || copyState.fetched) return noCopyRefusal(id);
+  if (copyState.files.value !== 'whole' || copyState.activationOutcome) return noCopyRefusal(id);
   if (!copyState.suspended.value) return refuseAlreadyInState(plan, id, 'not suspended');
   const refusal = noServerRefusal(context.world);
   if (refusal) return refusal;
   const { open, inspected } = currentLogPosition(copyContext);
-  const { since: suspended } = copyState.suspended;
-  copyState.suspended = { value: false, since: suspended };
+  const { cause: suspended } = copyState.suspended;
+  copyState.suspended = { value: false, cause: suspended };
   const values = { group: id, logsToCopy: open - 1 - inspected, status: copyStatusOf(copyContext) };
-  const since = context.record(
+  const cause = context.record(
     'copy-resumed',
     id,
     values,
     eventReasonForUserAction(suspended, copyState.files),
   );
-  copyState.suspended = { value: false, since };
+  copyState.suspended = { value: false, cause };
   return null;
 }
 

@@ -37,14 +37,14 @@ function writeToCurrentLog(
     );
   const log = currentLogAtTime(group.stream, at);
   const eventKind = kind === 'message' ? 'message-written' : 'mailbox-purged';
-  const since = context.record(
+  const cause = context.record(
     eventKind,
     id,
     { group: id, log },
     eventReasonForUserAction(world.service),
   );
-  group.deeds = [...group.deeds, { kind, at, log, since }];
-  return since;
+  group.loggedChanges = [...group.loggedChanges, { kind, at, log, cause }];
+  return cause;
 }
 
 export function writeMessageToLog(copyContext: PassiveCopyRunContext): Refusal | null {
@@ -59,9 +59,9 @@ export function purgeMailbox(copyContext: PassiveCopyRunContext): Refusal | null
   const result = writeToCurrentLog(copyContext, 'purge');
   if (typeof result !== 'number') return result;
   // Only the earliest pending deletion is reported, so a later one must not delay that report.
-  const isEarliest = pendingMailboxDeletionOf(copyContext.group)?.since === result;
-  if (copy.kind.keptBy === 'standby' && isEarliest)
-    context.schedule(context.at + context.parameters.purgeNoticedAfter, 'purge-is-noticed', copy);
+  const isEarliest = pendingMailboxDeletionOf(copyContext.group)?.cause === result;
+  if (copy.kind.hostKind === 'standby' && isEarliest)
+    context.schedule(context.at + context.parameters.purgeNoticedAfter, 'purge-report-due', copy);
   return null;
 }
 
@@ -75,13 +75,13 @@ export function corruptCurrentLog({
   const log = currentLogAtTime(group.stream, at);
   if (files.damagedLogs.some((damaged) => currentLogAtTime(group.stream, damaged.at) === log))
     return createRefusal('already-so', `Log ${log} of ${id} is already corrupt.`);
-  const since = context.record(
+  const cause = context.record(
     'log-damaged',
     id,
     { group: id, log },
     eventReasonForUserAction(world.service),
   );
-  files.damagedLogs = [...files.damagedLogs, { at, since }];
+  files.damagedLogs = [...files.damagedLogs, { at, cause }];
   return null;
 }
 
@@ -117,17 +117,17 @@ export function writeMailBurst(context: RunContext, messages: number): void {
 
 interface LogWrite {
   readonly at: Instant;
-  readonly since: EventId;
+  readonly cause: EventId;
 }
 
 /** Returns the manual changes and earlier user activity that the current log contains. */
 function writesInCurrentLog({
   world,
-  group: { stream, deeds },
+  group: { stream, loggedChanges },
 }: PassiveCopyRunContext): readonly LogWrite[] {
   const { from, log: open, filled } = stream.at(-1) as LogStreamSegment;
-  const earlierActivity = filled > 0 ? [{ at: from, since: world.service.since }] : [];
-  return [...earlierActivity, ...deeds.filter(({ log }) => log === open)];
+  const earlierActivity = filled > 0 ? [{ at: from, cause: world.service.cause }] : [];
+  return [...earlierActivity, ...loggedChanges.filter(({ log }) => log === open)];
 }
 
 /** The interval at which the ESE database engine checks for a log that is open too long (ESE's `bf.cxx`). */

@@ -63,7 +63,7 @@ function changesFrom(
   log: LogNumber,
   at: Instant,
 ): Changes {
-  const { id, stream, deeds } = group;
+  const { id, stream, loggedChanges } = group;
   const { at: from, after } = mailPositionBeforeLog(group, log);
   if (from > at) return { messages: 0, edits: 0 };
   const { seed, parameters } = plan.scenario;
@@ -75,7 +75,9 @@ function changesFrom(
     const end = Math.min(stream[index + 1]?.from ?? at + 1, at + 1);
     return sum + countTicksInInterval(editSchedule, begin, end);
   }, 0);
-  const purges = deeds.filter((change) => change.kind === 'purge' && change.log >= log).length;
+  const purges = loggedChanges.filter(
+    (change) => change.kind === 'purge' && change.log >= log,
+  ).length;
   return {
     messages: countDeliveredMessages(plan, world, from, at + 1) - after,
     edits: edits + purges,
@@ -100,12 +102,13 @@ interface Dumpster {
 export function transportDumpsterContents(
   plan: Plan,
   world: World,
-  { dumpsterSince }: { readonly dumpsterSince: number },
+  { dumpsterMinServicePack }: { readonly dumpsterMinServicePack: number },
   at: Instant,
 ): Dumpster {
   const { exchangeServicePack, hubTransportServers, messageSize, dumpsterSize, dumpsterTime } =
     plan.scenario.parameters;
-  if (exchangeServicePack < dumpsterSince) return { messages: 0, from: { at: at + 1, after: 0 } };
+  if (exchangeServicePack < dumpsterMinServicePack)
+    return { messages: 0, from: { at: at + 1, after: 0 } };
   const capacity = hubTransportServers * Math.floor(dumpsterSize / messageSize);
   const deliveredSince = (from: Instant): number =>
     countDeliveredMessages(plan, world, from, at + 1);
@@ -199,7 +202,7 @@ export function logContentOf(
     Math.min(fromThisLog.messages, dumpsterMessages) -
     Math.min(fromNextLog.messages, dumpsterMessages);
   const messages = fromThisLog.messages - fromNextLog.messages - redeliverable;
-  return { log, kept: redeliverable, messages, edits: fromThisLog.edits - fromNextLog.edits };
+  return { log, redeliverable, messages, edits: fromThisLog.edits - fromNextLog.edits };
 }
 
 /** Reports on the newest logs of a storage group, ending with the current log or with `upTo`. */
@@ -266,9 +269,14 @@ const NO_LOSS: DataLoss = {
 };
 
 /** Returns the kind of reseed that a copy needs. `incremental` only discards diverged logs. */
-function reseedOf({ files, fetched, tail, hasHealed }: PassiveCopy): PassiveCopyReport['reseed'] {
-  if (files.value !== 'whole' || fetched) return 'full';
-  return tail || hasHealed ? 'incremental' : 'none';
+function reseedOf({
+  files,
+  activationOutcome,
+  divergedLogs,
+  hasDiscardedDivergedLogs,
+}: PassiveCopy): PassiveCopyReport['reseed'] {
+  if (files.value !== 'whole' || activationOutcome) return 'full';
+  return divergedLogs || hasDiscardedDivergedLogs ? 'incremental' : 'none';
 }
 
 export function passiveCopyReportOf(
@@ -281,7 +289,8 @@ export function passiveCopyReportOf(
   const { open, inspected, replayed } = logPositionOf(replicationState, at);
   const uncopiedChanges = changesFrom(plan, world, group, inspected + 1, at);
   const hasQueues = hasLogQueues(copy);
-  const purgeLog = group.deeds.findLast((change) => change.kind === 'purge')?.log ?? Infinity;
+  const purgeLog =
+    group.loggedChanges.findLast((change) => change.kind === 'purge')?.log ?? Infinity;
   return {
     ...(copy.loss ?? NO_LOSS),
     copyStatus: copyStatusOf(copyContext),
@@ -291,8 +300,8 @@ export function passiveCopyReportOf(
     openLog: open,
     acted: copy.activatedBy,
     reseed: reseedOf(copy),
-    replayAtMount: copy.leftToReplay,
-    oldLogsDeleted: group.hasDeleted,
+    replayAtMount: copy.replayQueueAtActivation,
+    oldLogsDeleted: group.hasTruncatedLogs,
     purgeInCopyLogs: purgeLog <= inspected,
     purgeInCopyDatabase: purgeLog <= replayed,
   };

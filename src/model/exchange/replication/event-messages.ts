@@ -76,7 +76,7 @@ function whySuspended({ purge }: ReplicationEvents['copy-suspended']): string {
 export const copyHostKindOf = (
   { copies }: Plan,
   group: string,
-): ReplicationType['keptBy'] | undefined => copies.find(({ id }) => id === group)?.kind.keptBy;
+): ReplicationType['hostKind'] | undefined => copies.find(({ id }) => id === group)?.kind.hostKind;
 
 /** Returns the word for a copy that is not active. SCR calls it a standby copy. */
 export const copyRoleOf = (plan: Plan, group: string): string =>
@@ -182,16 +182,16 @@ export const replicationEventMessages = {
     }),
   },
   'purge-replayed': ({ values: { group, afterMs } }, { copies }) => {
-    const { lagLogs = 0, lagTime, keptBy } = copies.find(({ id }) => id === group)?.kind ?? {};
+    const { lagLogs = 0, lagTime, hostKind } = copies.find(({ id }) => id === group)?.kind ?? {};
     const lagNote =
       lagLogs > 0 && lagTime === 0
         ? ` The delay occurs because Exchange always holds back the newest ${lagLogs} logs, even if ReplayLagTime is 0.`
         : '';
     return {
-      text: `The mailbox is deleted from the ${keptBy === 'standby' ? 'standby' : 'passive'} copy`,
+      text: `The mailbox is deleted from the ${hostKind === 'standby' ? 'standby' : 'passive'} copy`,
       headline: result(
         'failed',
-        `the deletion reaches the ${keptBy === 'standby' ? 'standby' : 'passive'} copy too`,
+        `the deletion reaches the ${hostKind === 'standby' ? 'standby' : 'passive'} copy too`,
       ),
       why: `Exchange replayed the deletion after a delay of ${describeDuration(afterMs)}.${lagNote} You can now recover the mailbox only from a backup.`,
     };
@@ -235,7 +235,7 @@ export const replicationEventMessages = {
         : result('online', `the backup ends and deletes ${describeCount(values.logs, 'old log')}`),
     why: whyTruncated(
       values,
-      copies.find(({ id }) => id === values.group)?.kind.keptBy === 'standby',
+      copies.find(({ id }) => id === values.group)?.kind.hostKind === 'standby',
     ),
   }),
 } satisfies EventMessagesByKind<keyof ReplicationEvents>;

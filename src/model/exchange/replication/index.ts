@@ -79,7 +79,7 @@ const replicationServiceAction = (value: 'running' | 'stopped'): ActionDefinitio
 const isReplicationService =
   (value: 'running' | 'stopped') =>
   ({ plan, world, part }: ButtonContext): boolean => {
-    const node = world.nodes[getOrThrow(plan.parts, part).number];
+    const node = world.nodes[getOrThrow(plan.parts, part).index];
     return node?.system.value === 'up' && node.replicationService.value === value;
   };
 
@@ -93,9 +93,9 @@ const isWritable = (copyContext: PassiveCopyRunContext<ButtonContext>): boolean 
 /** Activating a copy turns LCR or SCR off. Enabling it again seeds a new copy (TechNet bb676314). */
 function seedLabelOf({ plan, world, part }: ButtonContext): string {
   const copy = getById(plan.copies, part);
-  const { keptBy } = copy.kind;
-  return keptBy !== 'cluster' && getPassiveCopy(world, copy).files.value === 'none'
-    ? `Enable ${keptBy === 'server' ? 'LCR' : 'SCR'} again`
+  const { hostKind } = copy.kind;
+  return hostKind !== 'cluster' && getPassiveCopy(world, copy).files.value === 'none'
+    ? `Enable ${hostKind === 'server' ? 'LCR' : 'SCR'} again`
     : `Reseed the ${copyRoleOf(plan, part)} copy`;
 }
 
@@ -170,7 +170,7 @@ const replicationActions = {
     button: {
       label: () => 'Back up the database',
       isAvailable: createCopyButtonPredicate(
-        (copyContext) => isWritable(copyContext) && copyContext.files.backingUpSince === null,
+        (copyContext) => isWritable(copyContext) && copyContext.files.backupEventId === null,
       ),
     },
     perform: passiveCopyActionHandler((copyContext, { option }) =>
@@ -233,24 +233,27 @@ const replicationActions = {
 } satisfies Actions;
 
 const replicationTasks = {
-  'copy-looks': {
+  'copy-status-check': {
     priority: TASK_PRIORITY.decision,
     run: passiveCopyTaskHandler(updateLogShipping),
   },
-  'copy-proves': { priority: TASK_PRIORITY.arrival, run: passiveCopyTaskHandler(markCopyHealthy) },
+  'copy-initialized': {
+    priority: TASK_PRIORITY.arrival,
+    run: passiveCopyTaskHandler(markCopyHealthy),
+  },
   'copy-catches-up': {
     priority: TASK_PRIORITY.arrival,
     run: passiveCopyTaskHandler(recordCopyCaughtUp),
   },
-  'purge-is-noticed': {
+  'purge-report-due': {
     priority: TASK_PRIORITY.client,
     run: passiveCopyTaskHandler(recordMailboxDeletionReported),
   },
-  'purge-arrives': {
+  'purge-replay-due': {
     priority: TASK_PRIORITY.arrival,
     run: passiveCopyTaskHandler(recordMailboxDeletionReplayed),
   },
-  'log-is-refused': {
+  'corrupt-log-rejected': {
     priority: TASK_PRIORITY.arrival,
     run: passiveCopyTaskHandler(rejectCorruptLog),
   },
@@ -259,7 +262,7 @@ const replicationTasks = {
     run: passiveCopyTaskHandler(performLogRoll),
   },
   'seeding-ends': { priority: TASK_PRIORITY.timeOut, run: passiveCopyTaskHandler(endSeeding) },
-  'seeding-breaks-off': {
+  'seeding-interruption': {
     priority: TASK_PRIORITY.timeOut,
     run: passiveCopyTaskHandler(interruptSeeding),
   },

@@ -31,12 +31,12 @@ import {
 /** Marks a copy as needing a reseed when one of its disks is replaced. */
 export function invalidateCopiesOnReplacedDisk(
   { plan, world }: RunContext,
-  { id: since, values }: EventOf<'disk-repaired'>,
+  { id: cause, values }: EventOf<'disk-repaired'>,
 ): void {
-  const disk = plan.parts[values.disk]?.number ?? -1;
+  const disk = plan.parts[values.disk]?.index ?? -1;
   for (const copy of world.copies)
     if (copy.disks.includes(disk) && isCopyMountable(copy))
-      copy.files = { value: 'unusable', since };
+      copy.files = { value: 'unusable', cause };
 }
 
 /**
@@ -45,12 +45,12 @@ export function invalidateCopiesOnReplacedDisk(
  */
 export function discardChangesAfterRestore(
   context: RunContext,
-  { id: since, subject, values }: EventOf<'restore-ended'>,
+  { id: cause, subject, values }: EventOf<'restore-ended'>,
 ): void {
   if (values.hasLogs) return;
   for (const { copyState, group, files } of listPassiveCopyContexts(context, subject)) {
-    if (isCopyMountable(copyState)) copyState.files = { value: 'unusable', since };
-    group.deeds = group.deeds.filter(
+    if (isCopyMountable(copyState)) copyState.files = { value: 'unusable', cause };
+    group.loggedChanges = group.loggedChanges.filter(
       ({ kind, at }) => kind !== 'purge' || at <= files.restoredUntil,
     );
   }
@@ -59,13 +59,13 @@ export function discardChangesAfterRestore(
 /** Ends replication when a database is mounted without the logs that the copy would need next. */
 export function endReplicationAfterLogLoss(
   context: RunContext,
-  { id: since, subject }: EventOf<'resource-online'>,
+  { id: cause, subject }: EventOf<'resource-online'>,
 ): void {
   for (const { copyState, files } of listPassiveCopyContexts(context, subject)) {
     const logs = files.logsSinceBackup;
-    const wereLostAfterSeeding = logs.value === 'gone' && logs.since > copyState.files.since;
+    const wereLostAfterSeeding = logs.value === 'gone' && logs.cause > copyState.files.cause;
     if (wereLostAfterSeeding && copyState.files.value === 'whole')
-      copyState.files = { value: 'ended', since };
+      copyState.files = { value: 'ended', cause };
   }
 }
 
@@ -103,10 +103,10 @@ export function canSeed(
 
 /** Returns the time at which a frozen server makes the seed time out, or Infinity if none is frozen. */
 function timeoutOf(copyContext: PassiveCopyRunContext): Instant {
-  const frozenSince = [activeCopyHostOf(copyContext), passiveCopyHostOf(copyContext)].map(
+  const hangCauses = [activeCopyHostOf(copyContext), passiveCopyHostOf(copyContext)].map(
     ({ system, hungAt }) => (system.value === 'hung' ? hungAt : Infinity),
   );
-  return Math.min(...frozenSince) + copyContext.context.parameters.seedTimeout;
+  return Math.min(...hangCauses) + copyContext.context.parameters.seedTimeout;
 }
 
 /** Starts to copy the whole database. Refused while the copy is replicating normally. */
@@ -133,13 +133,13 @@ export function startSeeding(copyContext: PassiveCopyRunContext): Refusal | null
   );
   const { open: from, inspected } = currentLogPosition(copyContext);
   const values = { group: id, takesMs, skippedLogs: from - 1 - inspected };
-  const since = context.record('seeding-started', id, values, reason);
-  copyState.seeding = { since, endsAt: at + takesMs, from };
-  copyState.files = { value: 'unusable', since };
+  const cause = context.record('seeding-started', id, values, reason);
+  copyState.seeding = { cause, endsAt: at + takesMs, from };
+  copyState.files = { value: 'unusable', cause };
   copyState.copying = { from: null, next: from };
   copyState.replaying = { from: null, next: from };
   // The seeded database already contains the changes in all earlier logs.
-  group.deeds = group.deeds.map((change): LoggedChange =>
+  group.loggedChanges = group.loggedChanges.map((change): LoggedChange =>
     change.kind === 'purge' && change.log < from ? { ...change, isReplayed: true } : change,
   );
   context.schedule(at + takesMs, 'seeding-ends', copy);
@@ -154,13 +154,13 @@ export function endSeeding(copyContext: PassiveCopyRunContext): void {
   if (seeding === null || seeding.endsAt > context.at) return;
   // A seed cannot end during a freeze. `recheckSeeding` ends it when the server responds again.
   if (timeoutOf(copyContext) < Infinity) return;
-  const reason = { because: [seeding.since], rule: 'seed-copy' };
-  const since = context.record('seeding-ended', id, { group: id }, reason);
+  const reason = { because: [seeding.cause], rule: 'seed-copy' };
+  const cause = context.record('seeding-ended', id, { group: id }, reason);
   copyState.seeding = null;
-  copyState.files = { value: 'whole', since };
-  copyState.tail = null;
-  copyState.suspended = { value: false, since };
-  copyState.oldest = seeding.from;
+  copyState.files = { value: 'whole', cause };
+  copyState.divergedLogs = null;
+  copyState.suspended = { value: false, cause };
+  copyState.seedStartLog = seeding.from;
 }
 
 /** Schedules the interruption of a seed: now if it cannot continue, or when a freeze times out. */
@@ -168,8 +168,8 @@ export function recheckSeeding(copyContext: PassiveCopyRunContext): void {
   const { context, copy, copyState } = copyContext;
   if (copyState.seeding === null) return;
   const dueAt = canSeed(copyContext, context.at).holds ? timeoutOf(copyContext) : context.at;
-  if (dueAt < Infinity) return context.schedule(dueAt, 'seeding-breaks-off', copy);
-  context.cancel('seeding-breaks-off', copy);
+  if (dueAt < Infinity) return context.schedule(dueAt, 'seeding-interruption', copy);
+  context.cancel('seeding-interruption', copy);
   if (copyState.seeding.endsAt < context.at) context.schedule(context.at, 'seeding-ends', copy);
 }
 
@@ -186,8 +186,8 @@ export function interruptSeeding(copyContext: PassiveCopyRunContext): void {
     rule: 'seed-copy',
     why: seedCheck.why + timeoutNote,
   };
-  const since = context.record('seeding-interrupted', copy.id, { group: copy.id }, reason);
+  const cause = context.record('seeding-interrupted', copy.id, { group: copy.id }, reason);
   copyState.seeding = null;
-  copyState.files = { value: 'unusable', since };
+  copyState.files = { value: 'unusable', cause };
   context.cancel('seeding-ends', copy);
 }

@@ -49,7 +49,7 @@ export interface LoggedChange {
   readonly kind: 'message' | 'purge';
   readonly at: Instant;
   readonly log: LogNumber;
-  readonly since: EventId;
+  readonly cause: EventId;
   /** Set once the passive copy has replayed the change. */
   readonly isReplayed?: true;
 }
@@ -72,48 +72,48 @@ export interface Backup {
 export interface StorageGroup extends ScheduledTaskTarget {
   stream: LogStream;
   /** The messages and mailbox deletions that actions have written to the logs. */
-  deeds: readonly LoggedChange[];
+  loggedChanges: readonly LoggedChange[];
   deliveries: readonly Delivery[];
   backup: Backup | null;
   /** The number of the newest log that a backup has truncated. */
-  deleted: LogNumber;
+  truncatedThrough: LogNumber;
   /** The same for the passive copy's log disk. On an SCR target, this can be an older log. */
-  deletedOnCopy: LogNumber;
-  hasDeleted: boolean;
+  truncatedThroughOnCopy: LogNumber;
+  hasTruncatedLogs: boolean;
 }
 
 /** A running seed, which copies the whole database. Log shipping then starts at log `from`. */
 interface Seeding {
-  readonly since: EventId;
+  readonly cause: EventId;
   readonly endsAt: Instant;
   readonly from: LogNumber;
 }
 
 /** The outcome of an activation, known once the last logs are fetched and replication has ended. */
 export interface ActivationOutcome {
-  readonly since: EventId;
+  readonly cause: EventId;
   readonly log: LogNumber;
   readonly loss: DataLoss;
   readonly logsToReplay: number;
   /** The position of the first lost message. */
   readonly lostFrom: MailSequencePosition;
   /** The position of the first lost message that can be redelivered. */
-  readonly owedFrom: MailSequencePosition;
+  readonly redeliverableFrom: MailSequencePosition;
 }
 
-/** The changes in one log. `kept` counts messages that the transport dumpster can redeliver. */
+/** The changes in one log. `redeliverable` counts messages that the transport dumpster can redeliver. */
 export interface LogContent {
   readonly log: LogNumber;
-  readonly kept: number;
+  readonly redeliverable: number;
   readonly messages: number;
   readonly edits: number;
 }
 
 /** Logs that the old active node wrote and that were lost. Their numbers have since been reused. */
 export interface DivergedLogs {
-  readonly since: EventId;
+  readonly cause: EventId;
   /** The number of logs, including the one that was current. */
-  readonly many: number;
+  readonly count: number;
   /** The contents of the first few diverged logs, enough to fill the diagram. */
   readonly logs: readonly LogContent[];
   readonly loss: DataLoss;
@@ -134,40 +134,40 @@ export interface PassiveCopy extends ScheduledTaskTarget {
   suspended: ValueWithCause<boolean>;
   seeding: Seeding | null;
   /** The events that filled the log disk. Null while there is space for the next log. */
-  lacksRoom: readonly EventId[] | null;
+  logDiskFullCauses: readonly EventId[] | null;
   /** The events that filled the log disk and then freed space on it. */
-  hasRoomSince: readonly EventId[];
+  logDiskFreedCauses: readonly EventId[];
   /** The log that must be copied to leave the Initializing status. Null once it has been. */
-  proof: LogNumber | null;
+  initializingUntilLog: LogNumber | null;
   /** True while more than one log is waiting to be copied. */
   isBehind: boolean;
   /** The event that last started replication. */
-  followsSince: EventId;
+  replicationStartEventId: EventId;
   /** Logs that this copy has but the active copy does not, after a lossy failover. */
-  tail: DivergedLogs | null;
+  divergedLogs: DivergedLogs | null;
   /** The event that moved the mailbox server to this copy's node. */
-  awaited: EventId | null;
+  serverMoveEventId: EventId | null;
   /** The event that deferred the automatic mount, for example because too many logs are missing. */
-  waits: EventId | null;
-  /** The activation in progress. `asks` is false if it is forced and skips the final log copy. */
+  mountDeferralEventId: EventId | null;
+  /** The activation in progress. A forced activation does not copy the last logs. */
   activation: {
-    readonly since: EventId;
-    readonly fetchesAt: Instant;
-    readonly asks: boolean;
+    readonly cause: EventId;
+    readonly lastLogsCopiedAt: Instant;
+    readonly copiesLastLogs: boolean;
     readonly by: 'administrator' | 'cluster';
   } | null;
   /** The outcome of the copy's activation, or null if it has not been activated. */
-  fetched: ActivationOutcome | null;
+  activationOutcome: ActivationOutcome | null;
   /** The log at which the copy's last seed began, or 0 if it has never been reseeded. */
-  oldest: LogNumber;
+  seedStartLog: LogNumber;
   /** The total loss of all activations. Null if there has been none. */
   loss: DataLoss | null;
   /** Whether an administrator or the cluster performed the last activation. */
   activatedBy: 'administrator' | 'cluster' | null;
   /** True if the copy has since discarded diverged logs without needing a full reseed. */
-  hasHealed: boolean;
+  hasDiscardedDivergedLogs: boolean;
   /** The replay queue length at activation. */
-  leftToReplay: number;
+  replayQueueAtActivation: number;
   /** The number of messages still awaiting redelivery, from all activations. */
   owed: number;
 }
@@ -196,9 +196,9 @@ export interface PassiveCopyRunContext<
 
 export function getPassiveCopy(
   { copies }: ReplicationWorld,
-  { number }: ResolvedPassiveCopy,
+  { index }: ResolvedPassiveCopy,
 ): PassiveCopy {
-  return copies[number] as PassiveCopy;
+  return copies[index] as PassiveCopy;
 }
 
 /** True if a copy can be mounted, at least up to its last log. */
@@ -208,9 +208,9 @@ export function isCopyMountable({ files }: PassiveCopy): boolean {
 
 export function getStorageGroup(
   { storageGroups }: ReplicationWorld,
-  { number }: ResolvedStorageGroup,
+  { index }: ResolvedStorageGroup,
 ): StorageGroup {
-  return storageGroups[number] as StorageGroup;
+  return storageGroups[index] as StorageGroup;
 }
 
 declare module '../../subsystem.ts' {
@@ -285,20 +285,21 @@ export const INITIAL_OPEN_LOG_NUMBER = 5_762;
 function initialStorageGroup(
   plan: Plan,
   world: World,
-  { id, place, number }: ResolvedStorageGroup,
+  { id, fileOrder, index }: ResolvedStorageGroup,
 ): StorageGroup {
   const { seed, parameters } = plan.scenario;
   const { logGenerationPeriod, backupAge } = parameters;
   const period = currentUserActivity(world).value ? logFillPeriodOf(parameters) : null;
   const filled =
     period === null ? 0 : seededRandomStartOffset(seed, 'log', id, logGenerationPeriod);
-  const deleted = INITIAL_OPEN_LOG_NUMBER - 1 - Math.floor(backupAge / logGenerationPeriod);
+  const truncatedThrough =
+    INITIAL_OPEN_LOG_NUMBER - 1 - Math.floor(backupAge / logGenerationPeriod);
   const copy = plan.copies.find((candidate) => candidate.id === id);
   const unreplayed = copy ? initialReplayQueueLength(copy.kind, parameters) : 0;
   return {
     id,
-    place,
-    number,
+    fileOrder,
+    index,
     stream: [
       {
         from: 0,
@@ -309,12 +310,12 @@ function initialStorageGroup(
       },
     ],
     /** The messages and mailbox deletions that actions have written to the logs. */
-    deeds: [],
+    loggedChanges: [],
     deliveries: [],
     backup: null,
-    deleted,
-    deletedOnCopy: Math.min(deleted, INITIAL_OPEN_LOG_NUMBER - 1 - unreplayed),
-    hasDeleted: false,
+    truncatedThrough,
+    truncatedThroughOnCopy: Math.min(truncatedThrough, INITIAL_OPEN_LOG_NUMBER - 1 - unreplayed),
+    hasTruncatedLogs: false,
   };
 }
 
@@ -328,38 +329,38 @@ function initialReplayQueueLength(
 
 function initialPassiveCopy(
   { scenario }: Plan,
-  { id, place, number, on, kind }: ResolvedPassiveCopy,
+  { id, fileOrder, index, initialDisks, kind }: ResolvedPassiveCopy,
 ): PassiveCopy {
   return {
     id,
-    place,
-    number,
+    fileOrder,
+    index,
     copying: { from: 0, next: INITIAL_OPEN_LOG_NUMBER },
     replaying: {
       from: 0,
       next: INITIAL_OPEN_LOG_NUMBER - initialReplayQueueLength(kind, scenario.parameters),
     },
-    disks: on,
+    disks: initialDisks,
     files: initialValueWithoutCause('whole'),
     suspended: initialValueWithoutCause(false),
     seeding: null,
-    proof: null,
+    initializingUntilLog: null,
     isBehind: false,
-    followsSince: INITIAL_EVENT_ID,
-    tail: null,
-    awaited: null,
-    waits: null,
+    replicationStartEventId: INITIAL_EVENT_ID,
+    divergedLogs: null,
+    serverMoveEventId: null,
+    mountDeferralEventId: null,
     activation: null,
     /** The outcome of the copy's activation, or null if it has not been activated. */
-    fetched: null,
-    oldest: 0,
+    activationOutcome: null,
+    seedStartLog: 0,
     loss: null,
     activatedBy: null,
-    hasHealed: false,
-    leftToReplay: 0,
+    hasDiscardedDivergedLogs: false,
+    replayQueueAtActivation: 0,
     owed: 0,
-    lacksRoom: null,
-    hasRoomSince: [],
+    logDiskFullCauses: null,
+    logDiskFreedCauses: [],
   };
 }
 
@@ -382,5 +383,5 @@ export function initialReplicationState(
  * True if a copy has a copy queue and a replay queue. They end only when an activation has copied
  * the last logs, so the copy queue of a failed copy keeps growing.
  */
-export const hasLogQueues = ({ files, fetched }: PassiveCopy): boolean =>
-  files.value !== 'none' && !fetched;
+export const hasLogQueues = ({ files, activationOutcome }: PassiveCopy): boolean =>
+  files.value !== 'none' && !activationOutcome;

@@ -39,21 +39,19 @@ function logDiskOf({ scenario }: Plan, disks: readonly number[]): number | undef
 /** Returns the databases that write their logs to a disk. */
 function databasesLoggingTo(
   { plan, world }: ReadContext,
-  { number }: Disk,
+  { index }: Disk,
 ): readonly ResolvedResource[] {
   return plan.allDatabases.filter(
-    (database) => logDiskOf(plan, databaseFilesOf(world, database).disks) === number,
+    (database) => logDiskOf(plan, databaseFilesOf(world, database).disks) === index,
   );
 }
 
 /** Returns the passive copies that write their logs to a disk. */
 export function passiveCopiesUsingLogDisk(
   { plan, world }: ReadContext,
-  { number }: Disk,
+  { index }: Disk,
 ): readonly ResolvedPassiveCopy[] {
-  return plan.copies.filter(
-    (copy) => logDiskOf(plan, getPassiveCopy(world, copy).disks) === number,
-  );
+  return plan.copies.filter((copy) => logDiskOf(plan, getPassiveCopy(world, copy).disks) === index);
 }
 
 /** Counts the logs written to a disk, from an arbitrary origin. Only differences are meaningful. */
@@ -70,8 +68,8 @@ export function countLogsWrittenToDisk(readContext: ReadContext, disk: Disk, at:
 
 /** Returns a disk's free space in bytes, which is negative if a log would not have fitted. */
 export function diskFreeBytes(readContext: ReadContext, disk: Disk, at: Instant): number {
-  if (!disk.room) return Number.POSITIVE_INFINITY;
-  const { bytes, logs } = disk.room;
+  if (!disk.freeSpace) return Number.POSITIVE_INFINITY;
+  const { bytes, logs } = disk.freeSpace;
   return bytes - (countLogsWrittenToDisk(readContext, disk, at) - logs) * LOG_SIZE_BYTES;
 }
 
@@ -82,7 +80,7 @@ export function predictDiskFullTime(
   at: Instant,
 ): Instant | null {
   const isFull = (when: Instant): boolean => diskFreeBytes(readContext, disk, when + 1) < 0;
-  if (!disk.room || isFull(at)) return disk.room && at;
+  if (!disk.freeSpace || isFull(at)) return disk.freeSpace && at;
   let notFullAt = at;
   let fullAt = at + readContext.plan.scenario.parameters.logGenerationPeriod;
   while (!isFull(fullAt)) {
@@ -124,7 +122,7 @@ export function changeFreeSpace(
       `The simulation tracks free space only on log disks, and ${name} holds no logs.`,
     );
   const free = Math.max(0, diskFreeBytes(context, disk, at));
-  if (isFreeing && !disk.room)
+  if (isFreeing && !disk.freeSpace)
     return createRefusal(
       'already-so',
       `There is no need to free space, because ${name} is not low on space.`,
@@ -135,10 +133,10 @@ export function changeFreeSpace(
       `The free space on ${name} is already at or below ${describeSize(amount)}.`,
     );
   const kind = isFreeing ? 'disk-freed' : 'disk-filled';
-  const reason = eventReasonForUserAction(disk.room ?? []);
-  const since = context.record(kind, id, { disk: id, bytes: amount }, reason);
+  const reason = eventReasonForUserAction(disk.freeSpace ?? []);
+  const cause = context.record(kind, id, { disk: id, bytes: amount }, reason);
   for (const database of databasesLoggingTo(context, disk)) startTrackingLogs(context, database);
-  setFreeSpace(context, disk, isFreeing ? free + amount : amount, since);
+  setFreeSpace(context, disk, isFreeing ? free + amount : amount, cause);
   return null;
 }
 
@@ -146,13 +144,13 @@ export function changeFreeSpace(
 function freeSpaceCausesOf(context: RunContext, disk: Disk): readonly number[] {
   const { world } = context;
   const replicationStartEvents = passiveCopiesUsingLogDisk(context, disk).map(
-    (copy) => getPassiveCopy(world, copy).followsSince,
+    (copy) => getPassiveCopy(world, copy).replicationStartEventId,
   );
   const changeEvents = world.storageGroups.flatMap((group) =>
-    group.deeds.map(({ since }) => since),
+    group.loggedChanges.map(({ cause }) => cause),
   );
   return causeIdsOf(
-    disk.room?.since ?? [],
+    disk.freeSpace?.cause ?? [],
     userActivityEventIds(world),
     replicationStartEvents,
     changeEvents,
@@ -167,8 +165,8 @@ function isWrittenTo(context: RunContext, disk: Disk): boolean {
       (database) => databaseFilesOf(world, database).state.value === 'mounted',
     ) ||
     passiveCopiesUsingLogDisk(context, disk).some((copy) => {
-      const { copying, lacksRoom } = getPassiveCopy(world, copy);
-      return copying.from !== null && lacksRoom === null;
+      const { copying, logDiskFullCauses } = getPassiveCopy(world, copy);
+      return copying.from !== null && logDiskFullCauses === null;
     })
   );
 }
@@ -179,9 +177,11 @@ export function scheduleDiskFull(context: RunContext, disk: Disk): void {
   const isFull = diskFreeBytes(context, disk, at) < LOG_SIZE_BYTES;
   for (const database of databasesLoggingTo(context, disk)) {
     const files = databaseFilesOf(world, database);
-    files.lacksRoom = isFull ? (files.lacksRoom ?? freeSpaceCausesOf(context, disk)) : null;
+    files.logDiskFullCauses = isFull
+      ? (files.logDiskFullCauses ?? freeSpaceCausesOf(context, disk))
+      : null;
   }
-  if (!disk.room) return;
+  if (!disk.freeSpace) return;
   const fullAt = isWrittenTo(context, disk) ? predictDiskFullTime(context, disk, at) : null;
   if (fullAt === null) context.cancel('log-disk-fills', disk);
   else context.schedule(fullAt, 'log-disk-fills', disk);
@@ -199,14 +199,15 @@ export function handleFullLogDisk(context: RunContext, disk: Disk): void {
       shutdownState: 'clean',
     });
   for (const copy of passiveCopiesUsingLogDisk(context, disk))
-    getPassiveCopy(world, copy).lacksRoom ??= because;
+    getPassiveCopy(world, copy).logDiskFullCauses ??= because;
   context.recheck();
 }
 
 /** Saves the current free space of each disk before log numbering changes. */
 export function snapshotFreeSpace(context: RunContext): void {
   for (const disk of context.world.disks)
-    if (disk.room) disk.room = { ...disk.room, bytes: diskFreeBytes(context, disk, context.at) };
+    if (disk.freeSpace)
+      disk.freeSpace = { ...disk.freeSpace, bytes: diskFreeBytes(context, disk, context.at) };
   resetDiskLogCounts(context);
 }
 
@@ -216,8 +217,8 @@ export function snapshotFreeSpaceForSeeding(
   { values: { group, skippedLogs } }: EventOf<'seeding-started'>,
 ): void {
   for (const disk of context.world.disks)
-    if (disk.room && passiveCopiesUsingLogDisk(context, disk).some(({ id }) => id === group))
-      disk.room = { ...disk.room, logs: disk.room.logs + skippedLogs };
+    if (disk.freeSpace && passiveCopiesUsingLogDisk(context, disk).some(({ id }) => id === group))
+      disk.freeSpace = { ...disk.freeSpace, logs: disk.freeSpace.logs + skippedLogs };
   snapshotFreeSpace(context);
 }
 
@@ -227,39 +228,46 @@ export function resetDiskLogCounts(
   shouldReset: (disk: Disk) => boolean = () => true,
 ): void {
   for (const disk of context.world.disks)
-    if (disk.room && shouldReset(disk))
-      disk.room = { ...disk.room, logs: countLogsWrittenToDisk(context, disk, context.at) };
+    if (disk.freeSpace && shouldReset(disk))
+      disk.freeSpace = {
+        ...disk.freeSpace,
+        logs: countLogsWrittenToDisk(context, disk, context.at),
+      };
 }
 
 /** Sets a disk's free space. Passive copies that were waiting for space resume if a log fits. */
-function setFreeSpace(context: RunContext, disk: Disk, bytes: number, since: number): void {
-  disk.room = { bytes, logs: countLogsWrittenToDisk(context, disk, context.at), since };
+function setFreeSpace(context: RunContext, disk: Disk, bytes: number, cause: EventId): void {
+  disk.freeSpace = { bytes, logs: countLogsWrittenToDisk(context, disk, context.at), cause };
   if (bytes < LOG_SIZE_BYTES) return;
   for (const database of databasesLoggingTo(context, disk)) {
     const files = databaseFilesOf(context.world, database);
     // Record the freed space as a cause of the next mount.
-    if (files.lacksRoom && files.state.value !== 'mounted') files.state = { ...files.state, since };
+    if (files.logDiskFullCauses && files.state.value !== 'mounted')
+      files.state = { ...files.state, cause };
   }
   for (const resolvedCopy of passiveCopiesUsingLogDisk(context, disk)) {
     const copy = getPassiveCopy(context.world, resolvedCopy);
-    if (copy.lacksRoom)
-      updateState(copy, { lacksRoom: null, hasRoomSince: causeIdsOf(copy.lacksRoom, since) });
+    if (copy.logDiskFullCauses)
+      updateState(copy, {
+        logDiskFullCauses: null,
+        logDiskFreedCauses: causeIdsOf(copy.logDiskFullCauses, cause),
+      });
   }
 }
 
-function removeSpaceLimit(context: RunContext, disk: Disk, since: number): void {
-  setFreeSpace(context, disk, Number.POSITIVE_INFINITY, since);
-  disk.room = null;
+function removeSpaceLimit(context: RunContext, disk: Disk, cause: EventId): void {
+  setFreeSpace(context, disk, Number.POSITIVE_INFINITY, cause);
+  disk.freeSpace = null;
   context.cancel('log-disk-fills', disk);
 }
 
 /** Removes the space limit from a replacement disk, which is empty. */
 export function emptyReplacedDisk(
   context: RunContext,
-  { id: since, values }: EventOf<'disk-repaired'>,
+  { id: cause, values }: EventOf<'disk-repaired'>,
 ): void {
   const disk = getById(context.world.disks, values.disk);
-  if (disk.room) removeSpaceLimit(context, disk, since);
+  if (disk.freeSpace) removeSpaceLimit(context, disk, cause);
 }
 
 /** True if a disk has space for only a few more logs. */
@@ -286,7 +294,7 @@ export function keepsLogsForCopy(context: ReadContext, id: string): boolean {
 export function scheduleBackups(context: RunContext, id: string): Refusal | null {
   const disk = getById(context.world.disks, id);
   const name = inSentence(nameOf(context.plan, id));
-  if (!disk.room)
+  if (!disk.freeSpace)
     return createRefusal(
       'already-so',
       `There is no need for more backups, because ${name} is not filling up.`,
@@ -301,7 +309,7 @@ export function scheduleBackups(context: RunContext, id: string): Refusal | null
       'logs-needed',
       'A backup cannot truncate logs that the passive copy still needs. Resume or repair replication first.',
     );
-  const reason = eventReasonForUserAction(disk.room);
+  const reason = eventReasonForUserAction(disk.freeSpace);
   removeSpaceLimit(context, disk, context.record('backups-scheduled', id, { disk: id }, reason));
   return null;
 }
@@ -309,7 +317,7 @@ export function scheduleBackups(context: RunContext, id: string): Refusal | null
 /** Frees the disk space of truncated logs, for both the active and the passive copy. */
 export function freeTruncatedLogSpace(
   context: RunContext,
-  { id: since, values: { group, logs, logsOnCopy } }: EventOf<'logs-deleted'>,
+  { id: cause, values: { group, logs, logsOnCopy } }: EventOf<'logs-deleted'>,
 ): void {
   for (const disk of context.world.disks) {
     const holdsActiveLogs = databasesLoggingTo(context, disk).some(
@@ -323,12 +331,12 @@ export function freeTruncatedLogSpace(
       (copy) => copy.id === group && getPassiveCopy(context.world, copy).files.value !== 'none',
     );
     const freedLogs = Math.max(holdsActiveLogs ? logs : 0, holdsCopiedLogs ? logsOnCopy : 0);
-    if (disk.room && freedLogs > 0)
+    if (disk.freeSpace && freedLogs > 0)
       setFreeSpace(
         context,
         disk,
         Math.max(0, diskFreeBytes(context, disk, context.at)) + freedLogs * LOG_SIZE_BYTES,
-        since,
+        cause,
       );
   }
 }
@@ -357,14 +365,14 @@ export function dismountForLogFailure(
   if (state.value !== 'mounted' || resourceContext.resourceState.state.value !== 'online') return;
   const disk = plan.scenario.disks[logDiskOf(plan, disks) ?? 0]?.id ?? '';
   const values = { resource: id, reason, disk };
-  const since = context.record('database-dismounted', id, values, {
+  const cause = context.record('database-dismounted', id, values, {
     because,
     rule: 'dismount-database',
   });
-  markDismounted(context, database, mountedBy, shutdownState, since);
+  markDismounted(context, database, mountedBy, shutdownState, cause);
   failResource(resourceContext, {
     detectedBy: 'access',
     why: 'Exchange has dismounted the database.',
-    because: [since],
+    because: [cause],
   });
 }

@@ -103,7 +103,7 @@ const logActions = {
       label: () => 'Schedule regular backups',
       isRepair: true,
       isAvailable: (buttonContext) =>
-        getById(buttonContext.world.disks, buttonContext.part).room !== null &&
+        getById(buttonContext.world.disks, buttonContext.part).freeSpace !== null &&
         !keepsLogsForCopy(buttonContext, buttonContext.part) &&
         !isNearlyFull(buttonContext, buttonContext.part),
     },
@@ -150,7 +150,10 @@ const logActions = {
 
 const logTasks = {
   'log-disk-fills': { priority: TASK_PRIORITY.timeOut, run: diskTaskHandler(handleFullLogDisk) },
-  'log-is-missed': { priority: TASK_PRIORITY.timeOut, run: resourceTaskHandler(detectMissingLog) },
+  'missing-log-detected': {
+    priority: TASK_PRIORITY.timeOut,
+    run: resourceTaskHandler(detectMissingLog),
+  },
 } satisfies Record<string, TaskKind>;
 
 declare module '../../subsystem.ts' {
@@ -185,9 +188,9 @@ const eventHandlers: EventHandlers = {
 
 /** The subsystem for transaction log files, which fill disks and can go missing. */
 export const transactionLogSubsystem: Subsystem = {
-  state(plan, baseWorld) {
+  state(plan, baseWorld): Partial<World> {
     const tracksFreeSpace = plan.scenario.disks.some(({ free }) => free !== undefined);
-    const ownLogs = plan.allDatabases.map((database) => {
+    const unreplicatedLogs = plan.allDatabases.map((database) => {
       const stream =
         tracksFreeSpace && !hasPassiveCopy(plan, database)
           ? startLogStream(plan, database, {
@@ -195,24 +198,24 @@ export const transactionLogSubsystem: Subsystem = {
               isWritten: currentUserActivity(baseWorld).value,
             })
           : [];
-      return { stream, deleted: 0, inBackup: 0 };
+      return { stream, truncatedThrough: 0, backupThrough: 0 };
     });
-    const world: World = { ...baseWorld, ownLogs };
+    const world: World = { ...baseWorld, unreplicatedLogs };
     for (const database of plan.allDatabases)
       setLastTruncatedLog({ plan, world }, database, plan.scenario.start);
     const disks = baseWorld.disks.map((disk, number): Disk => {
       const bytes = plan.scenario.disks[number]?.free;
-      const room =
+      const freeSpace =
         bytes === undefined
           ? null
           : {
               bytes,
               logs: countLogsWrittenToDisk({ plan, world }, disk, 0),
-              since: INITIAL_EVENT_ID,
+              cause: INITIAL_EVENT_ID,
             };
-      return { ...disk, room };
+      return { ...disk, freeSpace };
     });
-    return { ownLogs, disks };
+    return { unreplicatedLogs, disks };
   },
   actions: logActions,
   tasks: logTasks,

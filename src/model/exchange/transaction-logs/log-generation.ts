@@ -21,7 +21,7 @@ import type { ReadContext, EventOf, RunContext, World } from '../../subsystem.ts
 interface FreeSpace {
   readonly bytes: number;
   readonly logs: number;
-  readonly since: EventId;
+  readonly cause: EventId;
 }
 
 /** The logs of a database with no passive copy. Tracking starts only when a fault needs it. */
@@ -29,26 +29,26 @@ interface UnreplicatedLogs {
   /** The history of log generation. Empty until tracking starts. */
   stream: LogStream;
   /** The newest log that a backup has truncated, and the newest log in the running backup. */
-  deleted: LogNumber;
-  inBackup: LogNumber;
+  truncatedThrough: LogNumber;
+  backupThrough: LogNumber;
 }
 
 declare module '../../subsystem.ts' {
   interface World {
     /** The logs of each unreplicated database, indexed like `plan.allDatabases`. */
-    readonly ownLogs: readonly UnreplicatedLogs[];
+    readonly unreplicatedLogs: readonly UnreplicatedLogs[];
   }
   interface Disk {
     /** The disk's free space, or null if it is unlimited. */
-    room: FreeSpace | null;
+    freeSpace: FreeSpace | null;
   }
 }
 
 function unreplicatedLogsOf(
-  { ownLogs }: Pick<World, 'ownLogs'>,
-  { databaseNumber }: ResolvedResource,
+  { unreplicatedLogs }: Pick<World, 'unreplicatedLogs'>,
+  { databaseIndex }: ResolvedResource,
 ): UnreplicatedLogs {
-  return ownLogs[databaseNumber] as UnreplicatedLogs;
+  return unreplicatedLogs[databaseIndex] as UnreplicatedLogs;
 }
 
 export function hasPassiveCopy({ storageGroups }: Plan, database: ResolvedResource): boolean {
@@ -93,7 +93,7 @@ export function startLogStream(
 /** True if users are writing to the database now. */
 function isWrittenTo(context: RunContext, database: ResolvedResource): boolean {
   const isMounted = databaseFilesOf(context.world, database).state.value === 'mounted';
-  const isOutsideMainGroup = database.group !== context.plan.subject;
+  const isOutsideMainGroup = database.group !== context.plan.mainGroup;
   const isReachable = isOutsideMainGroup || clientAvailabilityOf(context).value !== 'down';
   return currentUserActivity(context.world).value && isMounted && isReachable;
 }
@@ -108,7 +108,7 @@ export function setLastTruncatedLog(
   const unreplicated = unreplicatedLogsOf(world, database);
   if (unreplicated.stream.length === 0) return;
   const logsSinceBackup = countLogsFilled(context, databaseFilesOf(world, database).backupAt, at);
-  unreplicated.deleted =
+  unreplicated.truncatedThrough =
     currentLogAtTime(unreplicated.stream, at) -
     logsSinceBackup -
     plan.scenario.parameters.checkpointDepthLogs;
@@ -123,10 +123,10 @@ export function startTrackingLogs(context: RunContext, database: ResolvedResourc
     isWritten: isWrittenTo(context, database),
   });
   setLastTruncatedLog(context, database, at);
-  const { backingUpSince, jobEndsAt } = databaseFilesOf(world, database);
-  if (backingUpSince === null) return;
+  const { backupEventId, jobEndsAt } = databaseFilesOf(world, database);
+  if (backupEventId === null) return;
   const logsDuringBackup = countLogsFilled(context, jobEndsAt - parameters.backupDuration, at);
-  unreplicated.inBackup = currentLogAtTime(unreplicated.stream, at) - logsDuringBackup - 1;
+  unreplicated.backupThrough = currentLogAtTime(unreplicated.stream, at) - logsDuringBackup - 1;
 }
 
 /** Starts or stops log generation, since logs fill only while users are writing. */
@@ -170,7 +170,7 @@ export function recordLogsInBackup(
 ): void {
   const unreplicated = unreplicatedLogsOf(world, getOrThrow(plan.resources, resource));
   if (unreplicated.stream.length > 0)
-    unreplicated.inBackup = currentLogAtTime(unreplicated.stream, at) - 1;
+    unreplicated.backupThrough = currentLogAtTime(unreplicated.stream, at) - 1;
 }
 
 /** Truncates the backed-up logs whose changes are also in the database file. */
@@ -184,17 +184,17 @@ export function truncateUnreplicatedLogs(
   if (unreplicated.stream.length === 0) return;
   const checkpointLog = currentLogAtTime(unreplicated.stream, at) - parameters.checkpointDepthLogs;
   const truncatedThrough = Math.max(
-    unreplicated.deleted,
-    Math.min(unreplicated.inBackup, checkpointLog),
+    unreplicated.truncatedThrough,
+    Math.min(unreplicated.backupThrough, checkpointLog),
   );
   const values = {
     group: resource,
-    logs: truncatedThrough - unreplicated.deleted,
+    logs: truncatedThrough - unreplicated.truncatedThrough,
     logsOnCopy: 0,
     keptForCopy: 0,
     hasCopy: false,
   };
-  unreplicated.deleted = truncatedThrough;
+  unreplicated.truncatedThrough = truncatedThrough;
   const because = causeIdsOf(backupEndedEvent, databaseFilesOf(world, database).state);
   context.record('logs-deleted', resource, values, { because, rule: 'delete-logs' });
 }

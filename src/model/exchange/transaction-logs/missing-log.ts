@@ -51,14 +51,14 @@ export function removeLog(
     );
   startTrackingLogs(context, database);
   const stream = logStreamOf(context, database);
-  const reason = eventReasonForUserAction(world.service, files.logsReturnedSince);
-  const since = context.record('log-removed', part, { part, which: missing }, reason);
+  const reason = eventReasonForUserAction(world.service, files.logsReturnedEventId);
+  const cause = context.record('log-removed', part, { part, which: missing }, reason);
   for (const copy of plan.copies)
     if (copy.group.database === database)
       saveCopyProgress(replicationStateOf({ plan, world, copy }), at);
   const writtenAt =
     missing === 'open' ? at : logStartTime(stream, currentLogAtTime(stream, at)) - 1;
-  files.damagedLogs = [...files.damagedLogs, { at: writtenAt, since, missing }].toSorted(
+  files.damagedLogs = [...files.damagedLogs, { at: writtenAt, cause, missing }].toSorted(
     (a, b) => a.at - b.at,
   );
   return null;
@@ -73,22 +73,22 @@ export function restoreMissingLogs(context: RunContext, part: string): Refusal |
   if (!files || missingLogs.length === 0)
     return createRefusal('already-so', `${atSentenceStart(database.name)} has no missing logs.`);
   const reason = eventReasonForUserAction(files.state, missingLogs);
-  const since = context.record('log-returned', part, { part }, reason);
+  const cause = context.record('log-returned', part, { part }, reason);
   const copies = plan.copies.filter(({ group }) => group.database === database);
   const positions = copies.map((copy) =>
     logPositionOf(replicationStateOf({ plan, world, copy }), at),
   );
   files.damagedLogs = files.damagedLogs.filter((damage) => !missingLogs.includes(damage));
-  files.logsReturnedSince = since;
+  files.logsReturnedEventId = cause;
   // Record the returned log as a cause of the next mount.
-  if (files.state.value !== 'mounted') files.state = { ...files.state, since };
+  if (files.state.value !== 'mounted') files.state = { ...files.state, cause };
   for (const [index, resolvedCopy] of copies.entries()) {
     const copy = getPassiveCopy(world, resolvedCopy);
     const { open = 0, inspected = 0 } = positions[index] ?? {};
     if (copy.copying.from === null || open - 1 === inspected) continue;
     copy.copying = { from: at, next: inspected + 1 };
     copy.isBehind = open - 1 - inspected > 1;
-    copy.followsSince = since;
+    copy.replicationStartEventId = cause;
   }
   return null;
 }
@@ -105,7 +105,7 @@ function missingLogDetectedAt(context: RunContext, database: ResolvedResource): 
 
 export function scheduleMissingLogDetection(context: RunContext, database: ResolvedResource): void {
   const at = missingLogDetectedAt(context, database);
-  if (at !== null) context.schedule(at, 'log-is-missed', database);
+  if (at !== null) context.schedule(at, 'missing-log-detected', database);
 }
 
 /** Dismounts a database when it tries to close its current log and finds the file missing. */
@@ -113,9 +113,9 @@ export function detectMissingLog(context: RunContext, database: ResolvedResource
   const { world, at } = context;
   if (missingLogDetectedAt(context, database) !== at) return;
   const changeEvents = world.storageGroups.flatMap((group) =>
-    group.deeds.map(({ since }) => since),
+    group.loggedChanges.map(({ cause }) => cause),
   );
-  const removalEvents = missingLogsOf(databaseFilesOf(world, database)).map(({ since }) => since);
+  const removalEvents = missingLogsOf(databaseFilesOf(world, database)).map(({ cause }) => cause);
   const because = causeIdsOf(removalEvents, userActivityEventIds(world), changeEvents);
   dismountForLogFailure(context, database, {
     reason: 'log-missing',

@@ -13,18 +13,18 @@ export function startDiskCheck(
   context: RunContext,
   disk: Disk,
   node: Node,
-  since: EventId,
+  cause: EventId,
 ): Milliseconds {
   if (disk.check.value === 'none') return 0;
   const { id } = disk;
   const takesMs = context.parameters.diskCheckDuration;
   const values = { disk: id, node: node.id, takesMs };
   const reason = {
-    because: causeIdsOf(disk.check, since, disk.reservation, disk.renewer),
+    because: causeIdsOf(disk.check, cause, disk.reservation, disk.renewer),
     rule: 'check-disk',
   };
   const started = context.record('disk-check-started', id, values, reason);
-  disk.check = { value: 'runs', since: started };
+  disk.check = { value: 'runs', cause: started };
   return takesMs;
 }
 
@@ -35,11 +35,11 @@ export function finishDiskCheck(context: RunContext, disk: Disk): void {
   const reason = { because: causeIdsOf(disk.check), rule: 'check-disk' };
   disk.check = {
     value: 'none',
-    since: context.record('disk-check-ended', id, { disk: id }, reason),
+    cause: context.record('disk-check-ended', id, { disk: id }, reason),
   };
 }
 
 /** Returns an always-true condition that lists a finished Chkdsk run as a cause of later events. */
 export function diskCheckCondition({ check }: Disk): ConditionResult {
-  return check.value === 'none' ? conditionResultFromEvent(true, check.since) : CONDITION_MET;
+  return check.value === 'none' ? conditionResultFromEvent(true, check.cause) : CONDITION_MET;
 }

@@ -20,7 +20,7 @@ function markDiskDirty(context: RunContext, id: string): Refusal | null {
   if (disk.check.value !== 'none') return refuseAlreadyInState(plan, id, 'marked as dirty');
   disk.check = {
     value: 'needed',
-    since: context.record(
+    cause: context.record(
       'disk-marked-dirty',
       id,
       { disk: id },
@@ -55,9 +55,9 @@ export const diskCheckSubsystem: Subsystem = {
   },
   eventHandlers: {
     // A replacement disk is empty, so it needs no check.
-    'disk-repaired'({ plan, world }, { id: since, values }) {
-      const disk = world.disks[getOrThrow(plan.parts, values.disk).number];
-      if (disk && disk.check.value !== 'none') disk.check = { value: 'none', since };
+    'disk-repaired'({ plan, world }, { id: cause, values }) {
+      const disk = world.disks[getOrThrow(plan.parts, values.disk).index];
+      if (disk && disk.check.value !== 'none') disk.check = { value: 'none', cause };
     },
   },
 };

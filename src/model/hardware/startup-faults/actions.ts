@@ -46,7 +46,7 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
   const onlyNode = on ?? null;
   if (
     world.startFaults.some(
-      ({ part: faultPart, only: faultNode }) => faultPart === part && faultNode === onlyNode,
+      ({ part: faultPart, onlyOnNode: faultNode }) => faultPart === part && faultNode === onlyNode,
     )
   )
     return createRefusal(
@@ -54,8 +54,11 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
       `A ${reason === 'port' || reason === 'certificate' ? 'connection' : 'startup'} fault is already being simulated for ${name}${onlyNode === null || onlyNode === part ? '' : ` on ${onlyNode}`}.`,
     );
   const values = { part, reason, only: onlyNode };
-  const since = context.record('start-prevented', part, values, eventReasonForUserAction());
-  world.startFaults = [...world.startFaults, { ...values, since, isMet: false }];
+  const cause = context.record('start-prevented', part, values, eventReasonForUserAction());
+  world.startFaults = [
+    ...world.startFaults,
+    { part, reason, onlyOnNode: onlyNode, cause, isRevealed: false },
+  ];
   return null;
 }
 

@@ -9,12 +9,12 @@ function initialStartFaultsOf({ id: part, refuses }: ResolvedResource): readonly
   if (!refuses) return [];
   const { reason, on } = refuses;
   const affectedNodes = on.length > 0 ? on : [null];
-  return affectedNodes.map((only) => ({
+  return affectedNodes.map((onlyOnNode) => ({
     part,
     reason,
-    only,
-    since: INITIAL_EVENT_ID,
-    isMet: false,
+    onlyOnNode,
+    cause: INITIAL_EVENT_ID,
+    isRevealed: false,
   }));
 }
 

@@ -15,10 +15,10 @@ export interface StartFault {
   readonly part: string;
   readonly reason: StartFailureReason;
   /** The node that the fault is limited to. Null means all nodes. */
-  readonly only: string | null;
-  readonly since: EventId;
+  readonly onlyOnNode: string | null;
+  readonly cause: EventId;
   /** True once a start attempt has revealed the fault. */
-  readonly isMet: boolean;
+  readonly isRevealed: boolean;
 }
 
 declare module '../../subsystem.ts' {
@@ -32,7 +32,7 @@ export function startFaultOf(
   part: string,
   node: string,
 ): StartFault | undefined {
-  return startFaults.find((fault) => fault.part === part && (fault.only ?? node) === node);
+  return startFaults.find((fault) => fault.part === part && (fault.onlyOnNode ?? node) === node);
 }
 
 /** Holds if the component has no start fault on the node. */
@@ -40,7 +40,7 @@ export function canStart(world: World, part: string, node: string): ConditionRes
   const fault = startFaultOf(world, part, node);
   return fault
     ? withFailureReason(
-        conditionResult(false, [fault.since]),
+        conditionResult(false, [fault.cause]),
         START_FAULT_DEFINITIONS[fault.reason].failureExplanation,
       )
     : CONDITION_MET;

@@ -11,7 +11,7 @@ import { startFaultOf, type StartFault } from './state.ts';
 
 /** The result of a start attempt that hit a start fault. */
 interface TriggeredStartFault {
-  readonly since: EventId;
+  readonly cause: EventId;
   /** True if the start hangs instead of reporting a failure. */
   readonly hangs: boolean;
   readonly startResult: ConditionResult;
@@ -22,7 +22,7 @@ export function triggerStartFault(
   context: RunContext,
   part: string,
   node: string,
-  since: EventId,
+  cause: EventId,
 ): TriggeredStartFault | null {
   const fault = startFaultOf(context.world, part, node);
   if (!fault) return null;
@@ -31,14 +31,14 @@ export function triggerStartFault(
     'start-refused',
     part,
     { part, node, reason },
-    { because: causeIdsOf(fault, since), rule: 'refuse-start' },
+    { because: causeIdsOf(fault, cause), rule: 'refuse-start' },
   );
   context.world.startFaults = context.world.startFaults.map((other): StartFault =>
-    other === fault ? { ...other, isMet: true } : other,
+    other === fault ? { ...other, isRevealed: true } : other,
   );
   const startResult = withFailureReason(
     conditionResultFromEvent(false, refusedEvent),
     START_FAULT_DEFINITIONS[reason].failureExplanation,
   );
-  return { since: refusedEvent, hangs: reason === 'hangs', startResult };
+  return { cause: refusedEvent, hangs: reason === 'hangs', startResult };
 }

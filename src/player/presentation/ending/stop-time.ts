@@ -27,7 +27,7 @@ const MAX_LATER_INCIDENTS = 4;
 /** Returns the time at which the passive copy replays the last single message, if it ever does. */
 export function messageReplayTimeOf({ plan, world }: Situation): Instant | undefined {
   const [copy] = plan.copies;
-  const message = world.storageGroups[0]?.deeds.findLast(({ kind }) => kind === 'message');
+  const message = world.storageGroups[0]?.loggedChanges.findLast(({ kind }) => kind === 'message');
   if (!copy || !message) return undefined;
   const at = logReplayTime(replicationStateOf({ plan, world, copy }), message.log);
   return Number.isFinite(at) ? at : undefined;

@@ -25,7 +25,7 @@ export interface NextStep {
   readonly readyAt?: Instant;
 }
 
-/** The result of a run at an instant, and the way on from there. Any text but the headline can be empty. */
+/** The result of a run at an instant, and the next step. Any text but the headline can be empty. */
 export interface Ending {
   /**
    * - `tolerated`: a fault did not interrupt the service.

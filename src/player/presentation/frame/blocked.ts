@@ -28,8 +28,11 @@ const BLOCKED_BY_CAUSE: Readonly<Partial<Record<string, BlockedView>>> = {
 };
 
 /** Returns the reason why the cluster service last stopped or failed to start since the node booted. */
-function stopCauseOf({ occurrences }: Execution, { service, system, foundNone }: Node): string {
-  const event = occurrences[Math.max(service.since, system.since, foundNone)];
+function stopCauseOf(
+  { occurrences }: Execution,
+  { service, system, joinFailureEventId }: Node,
+): string {
+  const event = occurrences[Math.max(service.cause, system.cause, joinFailureEventId)];
   if (event?.kind === 'cluster-not-found') return event.values.obstacle;
   return event?.kind === 'cluster-service-stopped' ? event.values.reason : '';
 }
@@ -62,11 +65,11 @@ export function blockedViewOf(
   node: Node,
   isActive: boolean,
 ): BlockedView | null {
-  const { quorum, homeOf } = execution.run.plan;
+  const { quorum, localNodeOf } = execution.run.plan;
   if (node.system.value !== 'up') return null;
   if (quorum) return clusterObstacleOf(execution, world, node);
   const hasFailedDisk = world.disks.some(
-    ({ state }, disk) => homeOf[disk] === node.number && state.value === 'failed',
+    ({ state }, disk) => localNodeOf[disk] === node.index && state.value === 'failed',
   );
   return hasFailedDisk && !isActive
     ? blocked('One of its disks has failed.', 'disk failure')

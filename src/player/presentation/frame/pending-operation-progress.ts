@@ -38,17 +38,17 @@ function regroupProgress(
   at: Instant,
 ): PendingOperationProgressView | null {
   const leaders = world.nodes.filter(
-    ({ id, agreement: stage, leader: leaderId }) =>
+    ({ id, membershipStage: stage, leader: leaderId }) =>
       stage.value !== 'settled' && leaderId === id && isNodeRunning(world, id),
   );
-  const challenger = leaders.find(({ agreement }) => agreement.value === 'challenging');
+  const challenger = leaders.find(({ membershipStage }) => membershipStage.value === 'challenging');
   const leader = challenger ?? leaders[0];
   if (!leader) return null;
-  const isRegroup = leader.agreement.value === 'regrouping';
+  const isRegroup = leader.membershipStage.value === 'regrouping';
   const from = isRegroup
-    ? leader.stepEndsAt - plan.scenario.parameters.regroupDuration
-    : leader.agreementSince;
-  const seconds = Math.round((leader.stepEndsAt - from) / 1_000);
+    ? leader.stageEndsAt - plan.scenario.parameters.regroupDuration
+    : leader.membershipStageSince;
+  const seconds = Math.round((leader.stageEndsAt - from) / 1_000);
   const elapsedSeconds = Math.min(seconds, Math.floor((at - from) / 1_000));
   const quorumStage = challenger ? `${challenger.id} waits` : 'Quorum check';
   const operation = isRegroup ? 'Regroup' : quorumStage;
@@ -63,7 +63,7 @@ function startupProgress(
 ): PendingOperationProgressView | null {
   if (!isNodeRunning(world, hostNodeOf(plan, world))) return null;
   const partition = partitionHostingGroup(plan, world);
-  const states = plan.subject.resources.map((resource) => ({
+  const states = plan.mainGroup.resources.map((resource) => ({
     resource,
     state: getResourceState(partition, resource),
   }));

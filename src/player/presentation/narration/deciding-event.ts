@@ -18,7 +18,7 @@ const DECIDING_EVENTS: readonly EventKind[] = [
  */
 export function eventThatDecidedOutcome(run: NarratedRun): NarratedEvent | undefined {
   const { execution, timeline, isRestored, end } = run;
-  const [action, ...later] = timeline.moments.filter(({ at }) => at <= end);
+  const [action, ...later] = timeline.captions.filter(({ at }) => at <= end);
   const hasKind = (...kinds: readonly EventKind[]) => {
     const events = execution.occurrences.filter(({ kind }) => kinds.includes(kind));
     return (moment: NarratedEvent): boolean => events.some(({ id }) => id === moment.id);

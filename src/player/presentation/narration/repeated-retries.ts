@@ -18,7 +18,7 @@ export function repeatedRetriesOf({
   execution,
 }: Pick<NarratedRun, 'timeline' | 'execution'>): readonly boolean[] {
   const shown = new Set<string>();
-  const repeats = timeline.moments.map(({ id }) => {
+  const repeats = timeline.captions.map(({ id }) => {
     const event = execution.occurrences[id];
     if (event && isCausedByAction(event)) shown.clear();
     const retry = event && retryKeyOf(event);

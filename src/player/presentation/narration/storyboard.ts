@@ -77,7 +77,7 @@ export function storyboardOf(run: NarratedRun): readonly StoryboardFrame[] {
   const { headline, cause, detail, warning, copyBenefit, comparison } = finalEndingOf(run);
   const { steps, recovery } = outlineOf(run, firstActionAt, end);
   const frames = steps.map((moment, index) => {
-    const nextCaption = timeline.moments.find(({ at }) => at > moment.at);
+    const nextCaption = timeline.captions.find(({ at }) => at > moment.at);
     const nextStep = steps[index + 1] ?? recovery;
     const nextAt = Math.min(nextCaption?.at ?? Infinity, nextStep?.at ?? Infinity);
     const drawnAt = Math.min(nextAt - 1, end);

@@ -12,7 +12,7 @@ import {
   type Expectation,
   type Instant,
   type Plan,
-  type Try,
+  type ScriptedRun,
 } from '#model';
 import { outcomeOf } from './outcome.ts';
 import { runSnapshotAt } from './run-snapshot.ts';
@@ -148,7 +148,10 @@ export const checkExpectation: ExpectationCheck = (expected, run) =>
  * Checks a scripted run against the expected results in its scenario file. Downtime and lost
  * messages are counted until the run ends or the last expectation is due, whichever is later.
  */
-export function checkExpectations(execution: Execution, scriptedRun: Try): ExpectationResult[] {
+export function checkExpectations(
+  execution: Execution,
+  scriptedRun: ScriptedRun,
+): ExpectationResult[] {
   const from = execution.run.actions[0]?.at ?? execution.run.plan.scenario.start;
   const checkTimes = scriptedRun.expect.map(({ at }) => from + (at ?? 0));
   const run = { execution, from, until: Math.max(endOf(execution), ...checkTimes) };
@@ -158,7 +161,7 @@ export function checkExpectations(execution: Execution, scriptedRun: Try): Expec
 /** Returns a message for each expectation of a scripted run that fails. */
 export function describeFailedExpectations(
   plan: Plan,
-  scriptedRun: Try,
+  scriptedRun: ScriptedRun,
   execution: Execution = runTry(plan, scriptedRun),
 ): string[] {
   return checkExpectations(execution, scriptedRun)

@@ -50,7 +50,8 @@ interface Trial extends Situation {
   readonly continuations: Map<string, Trial | null>;
 }
 
-const isSacrifice = (button: ActionButton): boolean => traitsOf(button).givesUpRedundancy === true;
+const givesUpRedundancy = (button: ActionButton): boolean =>
+  traitsOf(button).givesUpRedundancy === true;
 const isWorkaround = (button: ActionButton): boolean => traitsOf(button).role === 'workaround';
 
 const includesAction = (buttons: readonly ActionButton[], { action }: ActionButton): boolean =>
@@ -65,7 +66,7 @@ function candidatesIn(situation: Situation): readonly ActionButton[] {
     ({ kind, part }) => kind === 'disk-full' && isActiveStorage(situation, part),
   );
   // A cluster service cannot start without the quorum disk, and retries automatically.
-  const isFutile = (kind: FaultKind): boolean =>
+  const isIneffective = (kind: FaultKind): boolean =>
     MAINTENANCE_FAULTS.has(kind) ||
     (kind === 'outside' &&
       situation.plan.scenario.quorum === 'disk' &&
@@ -78,7 +79,7 @@ function candidatesIn(situation: Situation): readonly ActionButton[] {
     .filter((button) => button.isRepair && !includesAction(repairs, button))
     .filter((button) => !isDiskFull || !traitsOf(button).switchesOver);
   return [
-    ...faults.flatMap(({ kind, repair }) => (!isFutile(kind) && repair) || []),
+    ...faults.flatMap(({ kind, repair }) => (!isIneffective(kind) && repair) || []),
     ...workarounds,
   ];
 }
@@ -114,8 +115,8 @@ class RecoverySearch {
   #compare(a: Trial, b: Trial): number {
     const hoursOf = (trial: Trial): number =>
       Math.round(((isOnline(trial) ? trial.world.serviceSince : trial.at) - this.#start.at) / HOUR);
-    const sacrificesOf = (trial: Trial): number =>
-      this.#buttonsOf(trial).filter(isSacrifice).length;
+    const redundancyLossesOf = (trial: Trial): number =>
+      this.#buttonsOf(trial).filter(givesUpRedundancy).length;
     // A removed copy needs a full reseed, so prefer waiting for it to catch up.
     const removalsOf = ({ buttons }: Trial): number =>
       buttons.filter((button) => verbOf(button) === 'remove-copy').length;
@@ -123,7 +124,7 @@ class RecoverySearch {
       this.#lossOf(a) - this.#lossOf(b) ||
       removalsOf(a) - removalsOf(b) ||
       hoursOf(a) - hoursOf(b) ||
-      sacrificesOf(a) - sacrificesOf(b)
+      redundancyLossesOf(a) - redundancyLossesOf(b)
     );
   }
 
@@ -252,7 +253,7 @@ const isRestore = (button: ActionButton): boolean => verbOf(button) === 'restore
 
 function alternativeTo({ actions }: Recovery, start: Trial): Trial | null | undefined {
   const [first] = actions;
-  if (isSacrifice(first)) {
+  if (givesUpRedundancy(first)) {
     const isRepair = (candidate: ActionButton): boolean =>
       !isWorkaround(candidate) && !isRestore(candidate);
     const [button] = new RecoverySearch(start, isRepair).find()?.buttons ?? [];
@@ -263,8 +264,10 @@ function alternativeTo({ actions }: Recovery, start: Trial): Trial | null | unde
   const switchover = new RecoverySearch(start).findSwitchover();
   if (switchover || !actions.some(isRestore) || !hasCopyIn(start)) return switchover;
   // A copy that is only out of reach can take the restore's place, after a repair of its own.
-  const detour = new RecoverySearch(start, (button) => !isRestore(button)).find();
-  return detour?.buttons[0]?.action === first.action ? null : detour;
+  const recoveryWithoutRestore = new RecoverySearch(start, (button) => !isRestore(button)).find();
+  return recoveryWithoutRestore?.buttons[0]?.action === first.action
+    ? null
+    : recoveryWithoutRestore;
 }
 
 export const canSwitchOver = (outage: Situation): boolean =>

@@ -6,9 +6,9 @@ function leadsToDisks({ plan }: Situation, part: string, disks: readonly number[
   const path = Object.values(plan.paths)
     .flat()
     .find(({ id }) => id === part);
-  const { kind, number } = plan.parts[part] ?? {};
-  const array = kind === 'array' ? number : path?.array;
-  return disks.some((disk) => (kind === 'disk' ? disk === number : plan.arrayOf[disk] === array));
+  const { kind, index } = plan.parts[part] ?? {};
+  const array = kind === 'array' ? index : path?.array;
+  return disks.some((disk) => (kind === 'disk' ? disk === index : plan.arrayOf[disk] === array));
 }
 
 /** True for a disk, array or storage path that an active database uses. */
@@ -25,7 +25,8 @@ export function isNeededStorage(situation: Situation, part: string): boolean {
   return (
     isActiveStorage(situation, part) ||
     situation.world.copies.some(
-      ({ waits, disks }) => waits !== null && leadsToDisks(situation, part, disks),
+      ({ mountDeferralEventId, disks }) =>
+        mountDeferralEventId !== null && leadsToDisks(situation, part, disks),
     )
   );
 }
@@ -68,8 +69,8 @@ export const hasCopyIn = ({ plan, world }: Situation): boolean =>
 /** Returns the intact disks whose passive database file has not replayed a mailbox's deletion. */
 export function disksWithDeletedMailboxOf(situation: Situation): readonly string[] {
   const { plan, world } = situation;
-  const isPending = world.storageGroups.some(({ deeds }) =>
-    deeds.some(({ kind, isReplayed }) => kind === 'purge' && !isReplayed),
+  const isPending = world.storageGroups.some(({ loggedChanges }) =>
+    loggedChanges.some(({ kind, isReplayed }) => kind === 'purge' && !isReplayed),
   );
   return intactPassiveDisksOf(situation).filter(
     (disk) => isPending && plan.diskOf[disk]?.holds !== 'logs',

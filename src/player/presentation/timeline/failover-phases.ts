@@ -34,7 +34,7 @@ function heartbeatLevelsOf(plan: Plan, world: World): readonly (string | undefin
         service.value === 'running' && peers[sender]?.value === 'up' && isNodeRunning(world, node)
       );
     })
-    .map(({ number }) => world.heartbeatLinks[number]?.level.value);
+    .map(({ index }) => world.heartbeatLinks[index]?.level.value);
 }
 
 /** Returns the failover phase while resources are starting or stopping, or null if none is. */
@@ -44,15 +44,15 @@ function resourcePhase(
   events: readonly SimulationEvent[],
 ): PhaseKey | null {
   const partition = partitionHostingGroup(plan, world);
-  const pending = plan.subject.resources.filter((resource) =>
+  const pending = plan.mainGroup.resources.filter((resource) =>
     getResourceState(partition, resource).state.value.endsWith('-pending'),
   );
-  const restoring = world.databases.some(({ restoringSince }) => restoringSince !== null);
+  const restoring = world.databases.some(({ restoreEventId }) => restoreEventId !== null);
   if (restoring) return 'recovery';
   const database = pending.find(({ type }) => type === 'mailbox-database');
   if (database) {
     const { preparing } = getResourceState(partition, database);
-    const lastEventKind = events[databaseFilesOf(world, database).state.since]?.kind;
+    const lastEventKind = events[databaseFilesOf(world, database).state.cause]?.kind;
     return preparing || lastEventKind === 'recovery-ended' ? 'recovery' : 'services';
   }
   const baseResourceTypes = ['physical-disk', 'ip-address', 'network-name'];
@@ -62,7 +62,7 @@ function resourcePhase(
 
 /** Returns the failover phase if it is missed heartbeats, regroup or arbitration, or else null. */
 function membershipPhase(plan: Plan, world: World): PhaseKey | null {
-  const stages = world.nodes.map(({ agreement }) => agreement.value);
+  const stages = world.nodes.map(({ membershipStage }) => membershipStage.value);
   if (stages.some((stage) => stage !== 'settled' && stage !== 'regrouping')) return 'arbitration';
   if (stages.includes('regrouping')) return 'regroup';
   const levels = heartbeatLevelsOf(plan, world);
@@ -74,9 +74,9 @@ function membershipPhase(plan: Plan, world: World): PhaseKey | null {
 function waitsForRouters(plan: Plan, world: World): boolean {
   const partition = partitionHostingGroup(plan, world);
   return (
-    plan.subject.resources.some(({ type }) => type === 'ip-address') &&
-    world.addressKnownAt.value !== hostNodeOf(plan, world) &&
-    plan.subject.resources.every(
+    plan.mainGroup.resources.some(({ type }) => type === 'ip-address') &&
+    world.arpCacheNode.value !== hostNodeOf(plan, world) &&
+    plan.mainGroup.resources.every(
       (resource) => getResourceState(partition, resource).state.value === 'online',
     )
   );

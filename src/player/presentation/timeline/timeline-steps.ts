@@ -69,7 +69,7 @@ function copyStep({ copies: [copy], service, databaseCopies }: World): TimelineS
   if (copy.activation !== null) return 'activation';
   if (service.value !== 'online' || copy.files.value === 'none') return null;
   if (copy.copying.from === null) return 'apart';
-  return copy.isBehind || copy.proof !== null ? 'catching-up' : null;
+  return copy.isBehind || copy.initializingUntilLog !== null ? 'catching-up' : null;
 }
 
 /**
@@ -80,7 +80,7 @@ function isAwaitingSecondary(world: World): boolean {
   const primary = world.sqlServers.find(({ isPrimary }) => isPrimary.value);
   const node = primary && world.nodes[primary.node];
   return (
-    node?.agreement.value === 'settled' &&
+    node?.membershipStage.value === 'settled' &&
     isNodeRunning(world, node.id) &&
     world.sqlServers.some(
       ({ isSynchronized, session, silentSince }) =>
@@ -121,9 +121,9 @@ function replicaStep(
 
 /** True if a failover phase cannot progress, because the nodes that perform it are frozen. */
 function isPhaseFrozen(plan: Plan, world: World, phase: PhaseKey): boolean {
-  const nodes = world.nodes.filter(({ id, agreement }) =>
+  const nodes = world.nodes.filter(({ id, membershipStage }) =>
     phase === 'regroup' || phase === 'arbitration'
-      ? agreement.value !== 'settled'
+      ? membershipStage.value !== 'settled'
       : STARTUP_STEP_KINDS.includes(STEP_KIND_BY_PHASE[phase]) && id === hostNodeOf(plan, world),
   );
   return nodes.length > 0 && nodes.every(({ system }) => system.value === 'hung');
@@ -137,18 +137,18 @@ export function timelineStepOfPhase(plan: Plan, world: World, phase: PhaseKey): 
   const isBooting = world.nodes.some(({ system }) => system.value === 'booting');
   if (isPhaseFrozen(plan, world, phase)) return isBooting ? 'booting' : 'idle';
   const partition = partitionHostingGroup(plan, world);
-  const states = plan.subject.resources.map(
+  const states = plan.mainGroup.resources.map(
     (resource) => getResourceState(partition, resource).state.value,
   );
   if (states.includes('offline-pending')) return 'closing';
-  if (world.databases.some(({ restoringSince }) => restoringSince !== null)) return 'restore';
+  if (world.databases.some(({ restoreEventId }) => restoreEventId !== null)) return 'restore';
   // A node that is starting the resources does not wait for another node to boot.
   const isHostStarting =
     states.includes('online-pending') && isNodeRunning(world, hostNodeOf(plan, world));
   if (phase === 'services' && isBooting && !isHostStarting) return 'booting';
   if (STARTUP_STEP_KINDS.includes(STEP_KIND_BY_PHASE[phase]) && isStartBlocked(plan, world))
     return 'blocked';
-  const isMounting = plan.subject.resources.some(
+  const isMounting = plan.mainGroup.resources.some(
     (resource) =>
       resource.type === 'mailbox-database' &&
       getResourceState(partition, resource).state.value === 'online-pending',

@@ -64,7 +64,7 @@ export interface Timeline {
   /** The times of the actions that can end an outage, such as repairs and manual failovers. */
   readonly repairTimes: readonly Instant[];
   /** The narrated events. Each is displayed until the next one starts. */
-  readonly moments: readonly NarratedEvent[];
+  readonly captions: readonly NarratedEvent[];
   readonly from: Instant;
   readonly to: Instant;
 }
@@ -72,19 +72,19 @@ export interface Timeline {
 /** Returns the state of a node. It is `hung` even if only the cluster service is frozen. */
 export function nodeActivityOf(plan: Plan, world: World, node: string): NodeActivity {
   const nodeState = getById(world.nodes, node);
-  const { power, system, service, agreement, leaving, paused } = nodeState;
+  const { power, system, service, membershipStage, leaving, paused } = nodeState;
   if (power.value === 'off') return 'off';
   if (system.value === 'hung' || system.value === 'shutting-down') return system.value;
   if (system.value !== 'up' || isReportedAsJoining(plan, nodeState)) return 'starting';
   if (service.value === 'hung' || service.value === 'stopped') return service.value;
-  if (agreement.value === 'regrouping') return 'regrouping';
-  if (agreement.value !== 'settled') return 'arbitrating';
+  if (membershipStage.value === 'regrouping') return 'regrouping';
+  if (membershipStage.value !== 'settled') return 'arbitrating';
   if (leaving.value !== 'no') return 'leaving';
   if (paused.value) return 'paused';
   const partition = partitionOf(world, nodeState.partition);
   const hosts = (group: ResolvedResourceGroup): boolean =>
     getGroupState(partition, group).owner.value === node && canRunGroup(plan, world, node, group);
-  return [plan.subject, ...plan.mailboxServers].some(hosts) ? 'active' : 'passive';
+  return [plan.mainGroup, ...plan.mailboxServers].some(hosts) ? 'active' : 'passive';
 }
 
 /** True if a node's server is running, but its cluster service has not joined a cluster. */
@@ -137,12 +137,12 @@ function repairTimesOf({ run, refusals }: Execution): readonly Instant[] {
 export function buildTimeline(execution: Execution, to: Instant): Timeline {
   const { occurrences: events, run } = execution;
   const { plan } = run;
-  const { owner } = plan.subject;
+  const { owner } = plan.mainGroup;
   const phases = new IntervalBuilder<PhaseKey>('rest', 0);
   const stepKinds = new IntervalBuilder<TimelineStepKind>('rest', 0);
   const service = new IntervalBuilder<ServiceStatus>('online', 0);
   const owners = new IntervalBuilder<string>(owner, 0);
-  const hosts = [plan.subject, ...plan.mailboxServers].map((group) => group.owner);
+  const hosts = [plan.mainGroup, ...plan.mailboxServers].map((group) => group.owner);
   const lanes = plan.nodes.map((id) => ({
     id,
     lane: new IntervalBuilder<NodeActivity>(hosts.includes(id) ? 'active' : 'passive', 0),
@@ -164,7 +164,7 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
     steps,
     actionTimes,
     repairTimes: repairTimesOf(execution),
-    moments: narratedEventsOf(execution, steps),
+    captions: narratedEventsOf(execution, steps),
     phases: phases.end(to),
     service: service.end(to),
     owner: owners.end(to),
@@ -203,7 +203,7 @@ export function ownershipClaimIntervals(
   to: Instant,
 ): readonly Interval<string>[] {
   const { plan } = execution.run;
-  const { owner } = plan.subject;
+  const { owner } = plan.mainGroup;
   const owners = new IntervalBuilder<string>(owner, 0);
   forEachStateChange(execution, (at, world) => {
     if (at <= to) owners.change(nodesClaimingOwnership(plan, world).join(' '), at);

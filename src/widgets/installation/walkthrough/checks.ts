@@ -10,7 +10,7 @@ const isDatabase = ({ type }: ResolvedResource): boolean => type === 'mailbox-da
 
 const clusterNameOf = ({ plan }: InspectedCluster, resource: ResolvedResource): string =>
   isDatabase(resource)
-    ? `First Storage Group/Mailbox Database (${plan.subject.name})`
+    ? `First Storage Group/Mailbox Database (${plan.mainGroup.name})`
     : resource.name;
 
 const isDisk = ({ type }: ResolvedResource): boolean => type === 'physical-disk';
@@ -41,7 +41,7 @@ export const listResources = (cluster: InspectedCluster): string =>
 
 /** The disks in the output of `cluster res /listdep` for the database. */
 export function listDependencies(cluster: InspectedCluster): string {
-  const { dependsOn = [] } = cluster.plan.subject.resources.find(isDatabase) ?? {};
+  const { dependsOn = [] } = cluster.plan.mainGroup.resources.find(isDatabase) ?? {};
   return resourceTable(cluster, (resource) => isDisk(resource) && dependsOn.includes(resource.id));
 }
 
@@ -50,7 +50,9 @@ export const installedServerStatus = (cluster: InspectedCluster): string =>
   mailboxServerStatus(cluster, (resource) => clusterNameOf(cluster, resource));
 
 /** `Get-StorageGroup | Format-List LogFolderPath`. The logs are on the database's last disk. */
-export function logFolderPath({ plan: { subject, scenario } }: InspectedCluster): string {
-  const disk = subject.resources.find(isDatabase)?.disks?.at(-1) ?? '';
-  return formatList({ LogFolderPath: `${getById(scenario.disks, disk).letter}\\${subject.name}` });
+export function logFolderPath({ plan: { mainGroup, scenario } }: InspectedCluster): string {
+  const disk = mainGroup.resources.find(isDatabase)?.disks?.at(-1) ?? '';
+  return formatList({
+    LogFolderPath: `${getById(scenario.disks, disk).letter}\\${mainGroup.name}`,
+  });
 }

@@ -31,17 +31,17 @@ function shortened(row: ResourceRowView): ResourceRowView {
 
 /** Returns the resource groups that a node owns, with the mailbox server's group first. */
 export function groupsOnNode(cluster: InspectedCluster, node: NodeView): readonly NodeGroupView[] {
-  const { allGroups, subject } = cluster.plan;
-  const dependencies = subject.resources.flatMap(({ dependsOn }) => dependsOn);
+  const { allGroups, mainGroup } = cluster.plan;
+  const dependencies = mainGroup.resources.flatMap(({ dependsOn }) => dependsOn);
   const serviceRows = node.rows.filter(({ kind }) => kind !== 'disks').map(shortened);
-  return [subject, ...allGroups.filter((group) => group !== subject)]
+  return [mainGroup, ...allGroups.filter((group) => group !== mainGroup)]
     .filter((group) => ownerOfGroup(cluster, group) === node.id)
     .map((group) => {
       const disks = diskRowsOf(cluster, group);
       return {
         id: group.id,
-        name: group === subject ? `${group.name} group` : group.name,
-        rows: group === subject ? [...serviceRows, ...disks] : disks,
+        name: group === mainGroup ? `${group.name} group` : group.name,
+        rows: group === mainGroup ? [...serviceRows, ...disks] : disks,
         requiredDisks: disks.map(({ id }) => id).filter((id) => dependencies.includes(id)),
       };
     });

@@ -210,7 +210,7 @@ test('Selecting a key moment explains it, and "Explain each step" walks through 
 
   await player.explainEachStep();
   await expect(player.root.locator(':focus')).toHaveCount(1);
-  for (const { text } of expected.narratedRun.timeline.moments) {
+  for (const { text } of expected.narratedRun.timeline.captions) {
     await expect(player.sentence).toHaveText(text);
     await player.button('Next step').press('Enter');
   }

@@ -141,8 +141,8 @@ test('a rule evaluates to the events that made it true, or else to its first fal
   const rule = {
     name: 'example',
     conditions: {
-      first: (x: number) => checkStateHasValue({ value: x > 1, since: 4 }, true),
-      second: (x: number) => checkStateHasValue({ value: x > 2, since: 2 }, true),
+      first: (x: number) => checkStateHasValue({ value: x > 1, cause: 4 }, true),
+      second: (x: number) => checkStateHasValue({ value: x > 2, cause: 2 }, true),
     },
   };
   expect(evaluateRule(rule, 3)).toEqual({ holds: true, because: [2, 4] });
@@ -151,8 +151,8 @@ test('a rule evaluates to the events that made it true, or else to its first fal
 });
 
 test('a combination of conditions is true if all are true, and otherwise returns the first false one', () => {
-  const met = checkStateHasValue({ value: 'on', since: 3 }, 'on');
-  const unmet = checkStateHasValue({ value: 'off', since: 5 }, 'on');
+  const met = checkStateHasValue({ value: 'on', cause: 3 }, 'on');
+  const unmet = checkStateHasValue({ value: 'off', cause: 5 }, 'on');
   expect(every(met, checkStateHasValue(initialValueWithoutCause('on'), 'on'))).toEqual(
     conditionResult(true, [3]),
   );
@@ -162,8 +162,8 @@ test('a combination of conditions is true if all are true, and otherwise returns
 
 test('every() merges the events that made its conditions true, without the placeholder ID of the initial state', () => {
   const metSince = (id: number): ConditionResult =>
-    checkStateHasValue({ value: 'on', since: id }, 'on');
-  const unmet = checkStateHasValue({ value: 'off', since: 5 }, 'on');
+    checkStateHasValue({ value: 'on', cause: id }, 'on');
+  const unmet = checkStateHasValue({ value: 'off', cause: 5 }, 'on');
   expect(every(metSince(7), metSince(3)).since).toEqual([7, 3]);
   expect(every(metSince(INITIAL_EVENT_ID), metSince(3))).toEqual(conditionResult(true, [3]));
   expect(every(metSince(3), metSince(INITIAL_EVENT_ID))).toEqual(conditionResult(true, [3]));

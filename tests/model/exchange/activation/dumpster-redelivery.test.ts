@@ -45,7 +45,7 @@ function candidateActionsFor(plan: Plan): readonly Action[] {
 /** The ID and compiled form of every scenario whose main service is a mailbox server. */
 const PLANS = loadScenarios()
   .map((scenario): [string, Plan] => [scenario.id, planOf(scenario)])
-  .filter(([, { mailboxServers, subject }]) => mailboxServers.includes(subject));
+  .filter(([, { mailboxServers, mainGroup }]) => mailboxServers.includes(mainGroup));
 
 describe('mail awaiting redelivery from the transport dumpster', () => {
   test('is still redelivered if the mailbox server moves back while the database is mounting', () => {

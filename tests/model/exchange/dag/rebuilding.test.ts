@@ -10,7 +10,7 @@ test('a suspended copy can be reseeded, and then replicates again', () => {
   expect(getById(run.end.world.databaseCopies, 'DB1.MBX2')).toMatchObject({
     disk: { value: 'works' },
     movement: { value: 'on' },
-    needs: null,
+    oldestRequiredLog: null,
   });
 });
 
@@ -49,5 +49,5 @@ test('after the cluster forms again, every member agrees on the active copy', ()
   ]);
   expect(refusals).toEqual([]);
   expect(getById(end.world.databaseCopies, 'DB1.MBX2').state.value).toBe('mounted');
-  expect(end.world.nodes.map(({ actives }) => actives[0]?.value)).toEqual([1, 1, 1]);
+  expect(end.world.nodes.map(({ activeServers }) => activeServers[0]?.value)).toEqual([1, 1, 1]);
 });

@@ -128,9 +128,9 @@ export const lcrCases: readonly GoldenCase[] = [
         { hasLogs: false },
       ),
       'The mailbox stays deleted until the restore ends (rule: restore-backup)': (run) =>
-        assert.equal(run.world('89m').storageGroups[0]?.deeds[0]?.kind, 'purge'),
+        assert.equal(run.world('89m').storageGroups[0]?.loggedChanges[0]?.kind, 'purge'),
       'The restore does not replay the deletion (rule: restore-backup)': (run) =>
-        assert.deepEqual(run.world().storageGroups[0]?.deeds, []),
+        assert.deepEqual(run.world().storageGroups[0]?.loggedChanges, []),
     },
   },
   {

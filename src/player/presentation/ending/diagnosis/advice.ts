@@ -41,7 +41,8 @@ export function adviceOn(
     losesDataBy('restore-backup') && hasDatabaseFile(situation) && { id: 'about-eseutil' },
     losesDataBy('restore-backup') && hasCopiedLogs && { id: 'assumed-unused-logs' },
     recoveries.some(({ loss }) => loss.mailboxes > 0) && { id: 'about-old-backup' },
-    hasCopiedLogs && world.copies.some(({ tail }) => tail) && { id: 'about-divergence' },
+    hasCopiedLogs &&
+      world.copies.some(({ divergedLogs }) => divergedLogs) && { id: 'about-divergence' },
     hasCopy && losesDataBy('move') && { id: 'about-lossy-move' },
   );
 }

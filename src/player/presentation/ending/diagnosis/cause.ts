@@ -1,7 +1,7 @@
 // Finds the actions and faults behind an event, from the causes that the model has recorded.
 import {
   isCausedByAction,
-  standsForSite,
+  representsSite,
   traitsOf,
   type SimulationEvent,
   type TimedAction,
@@ -50,7 +50,7 @@ export function failuresIn(
     .map(({ action }) => action)
     .filter((action) => traitsOf(action).cause)
     .filter((action, _, list) => action === list.find(({ part }) => part === action.part));
-  if (actions.some(({ verb, part }) => verb === 'power-off' && standsForSite(plan, part ?? '')))
+  if (actions.some(({ verb, part }) => verb === 'power-off' && representsSite(plan, part ?? '')))
     return { id: 'site-destroyed' };
   const site = all[0] && failedSiteOf(plan, actionEventsAt(state, all[0].at));
   if (site) return { id: 'site-failed', site };

@@ -49,12 +49,12 @@ export function obstacleOf(
   const repaired = faultsRepairedBy(recovery, faults);
   const startsWithRepair = recovery && repaired[0]?.repair?.action === recovery.actions[0].action;
   // Bringing a part online helps only once nothing else needs a repair first.
-  const isInTheWay = (fault: Fault): boolean =>
+  const isBlocking = (fault: Fault): boolean =>
     fault.kind === 'offline' ? fault === repaired[0] : repaired.includes(fault);
   return (
     faults.find((fault) => isDataUnavailable(situation, fault)) ??
     faults.find((fault) => isPoweredOff(fault) && areAllOff(situation)) ??
-    causes.findLast((fault) => !startsWithRepair || isInTheWay(fault)) ??
+    causes.findLast((fault) => !startsWithRepair || isBlocking(fault)) ??
     repaired[0] ??
     faults.find(({ kind, part }) => kind === 'server' && part === host)
   );
@@ -179,7 +179,7 @@ function explainUnreachableHost(
   const [host, ...spares] = membersOf(situation);
   if (!plan.quorum || !host || spares.length > 0) return undefined;
   const node = host.id;
-  const cables = plan.subject.resources.flatMap(({ network }) =>
+  const cables = plan.mainGroup.resources.flatMap(({ network }) =>
     network ? cableId(node, network) : [],
   );
   if (!faults.some((fault) => cables.includes(fault.part) && !isPartial(fault))) return undefined;

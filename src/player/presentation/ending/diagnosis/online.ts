@@ -36,10 +36,10 @@ function dataOf(present: DiagnosisContext, { state }: EndingVerdict): readonly S
       kept || ((state === 'repaired' || deletion) && totalLossIn(situation, 'lost-earlier')),
     );
   // With a passive copy, the reader has learnt that a recovery can lose data, so no loss is news too.
-  const isNews = situation.plan.copies.length > 0 && !kept;
+  const isWorthStating = situation.plan.copies.length > 0 && !kept;
   return statements(
     kept,
-    lossAfterOutage(present) ?? (isNews && { id: 'no-loss' }),
+    lossAfterOutage(present) ?? (isWorthStating && { id: 'no-loss' }),
     deletion?.id === 'mailbox-destroyed' && deletion,
     hasRestoredMailbox(present) && { id: 'mailbox-restored' },
   );

@@ -38,7 +38,7 @@ function beforeSwitchover(
 ): Statement | undefined {
   const verbs = offers.map(({ actions }) => verbOf(actions[0]));
   if (verbs.includes('force-quorum')) return { id: 'nodes-off-first' };
-  const copy = plan.copies.find(({ kind }) => kind.keptBy === 'standby');
+  const copy = plan.copies.find(({ kind }) => kind.hostKind === 'standby');
   return copy &&
     verbs.includes('activate-copy') &&
     databaseFilesOf(world, copy.group.database).state.value === 'mounted'
@@ -55,11 +55,12 @@ function beforeRejoining(situation: Situation, faults: readonly Fault[]): Statem
       partition === forced?.partition ? [] : id,
     );
     // Once the sites are connected, a dismount could reach the wrong copy.
-    const isApart = faults.some(({ kind }) => kind === 'connection');
-    return { id: isApart ? 'save-before-reconnecting' : 'save-before-rejoining', parts };
+    const isDisconnected = faults.some(({ kind }) => kind === 'connection');
+    return { id: isDisconnected ? 'save-before-reconnecting' : 'save-before-rejoining', parts };
   }
   const count = unsavedCommitsIn(situation);
-  const holder = count > 0 && world.sqlServers.find(({ own }) => own === count);
+  const holder =
+    count > 0 && world.sqlServers.find(({ divergedCommits }) => divergedCommits === count);
   return holder ? { id: 'save-commits', count, node: plan.nodes[holder.node] ?? '' } : undefined;
 }
 
@@ -80,7 +81,7 @@ function beforeRestore(situation: Situation, offers: readonly Offer[]): Statemen
 function beforeSeedingDagCopy(situation: Situation, id: string): Statement | undefined {
   const { plan, world, events, at } = situation;
   const copy = getById(world.databaseCopies, id);
-  const database = plan.movingDatabases[copy.database]?.id;
+  const database = plan.dagDatabases[copy.database]?.id;
   const hasLostLogs = events.some(
     ({ kind, values }) =>
       (kind === 'copy-selected' || kind === 'loss-accepted' || kind === 'database-restore-ended') &&
@@ -100,11 +101,11 @@ function beforeSeeding(situation: Situation, id: string): Statement | undefined 
   const reset = events.findLast(
     ({ kind }) => kind === 'seeding-started' || kind === 'tail-discarded',
   );
-  const since = events.slice(reset?.id);
+  const laterEvents = events.slice(reset?.id);
   // Each activation swaps the copies, so only the last one has left its loss in this copy.
-  const loss = lastOf(since, 'copy-restored')?.values;
+  const loss = lastOf(laterEvents, 'copy-restored')?.values;
   const depth =
-    copy.kind.keptBy === 'cluster'
+    copy.kind.hostKind === 'cluster'
       ? plan.scenario.parameters.lostLogResilienceDepth
       : DEPTH_WITHOUT_CCR;
   // Lost log resilience keeps the changes in the newest logs out of the database file.
@@ -114,7 +115,7 @@ function beforeSeeding(situation: Situation, id: string): Statement | undefined 
     (copiedLogDiskOf(situation) !== undefined || countLostLogs(loss) > depth);
   const hasLostChanges =
     holdsActivationLoss ||
-    since.some(({ kind, values }) => kind === 'restore-ended' && !values.hasLogs);
+    laterEvents.some(({ kind, values }) => kind === 'restore-ended' && !values.hasLogs);
   const parts = hasLostChanges
     ? intactPassiveDisksOf(situation)
     : disksWithDeletedMailboxOf(situation);

@@ -18,11 +18,11 @@ const POWER_FAILURE: Failure = { verb: 'power-off', partOn: (node) => node };
 const actionOf = ({ verb, partOn }: Failure, node: string): string => `${verb} ${partOn(node)}`;
 
 /** Unlike the loss of a node, these failures count towards the failover limit. */
-function resourceFailuresOf({ scenario, subject, parts }: Plan): readonly Failure[] {
-  const network = subject.resources.find((resource) => resource.network)?.network;
+function resourceFailuresOf({ scenario, mainGroup, parts }: Plan): readonly Failure[] {
+  const network = mainGroup.resources.find((resource) => resource.network)?.network;
   const failures: Failure[] = [];
   if (scenario.replicas.length > 0) failures.push({ verb: 'crash', partOn: sqlServerId });
-  if (network && cableId(subject.owner, network) in parts)
+  if (network && cableId(mainGroup.owner, network) in parts)
     failures.push({ verb: 'cut', partOn: (node) => cableId(node, network) });
   return failures;
 }
@@ -49,7 +49,7 @@ function failuresToTry({
   return [
     ...failures,
     ...resourceFailuresOf(plan)
-      .filter((failure) => isSurvivedAtStart(plan, actionOf(failure, plan.subject.owner)))
+      .filter((failure) => isSurvivedAtStart(plan, actionOf(failure, plan.mainGroup.owner)))
       .flatMap((failure) => active.map((node) => [failure, node] as const)),
     ...plan.nodes
       .filter(

@@ -46,14 +46,14 @@ function automaticStepsOf(
   const node = hostNodeOf(plan, world);
   const mounts = outage.flatMap(({ kind, values }) => (kind === 'copy-mounted' ? values.node : []));
   const move = outage.findLast(
-    ({ kind, subject }) => subject === plan.subject.id && MOVE_EVENTS.includes(kind),
+    ({ kind, subject }) => subject === plan.mainGroup.id && MOVE_EVENTS.includes(kind),
   );
   const hasCopy = lastOf(outage, 'copy-activated') !== undefined;
   const tookOver: Statement = { id: 'took-over', node, hasCopy };
   const wake = lastOf(outage, 'node-woke');
   const formation = lastOf(outage, 'cluster-formed');
   const failure = outage.find(({ kind }) => kind === 'resource-failed');
-  const part = (outage.find(isProcessFault) ?? failure)?.subject ?? plan.subject.id;
+  const part = (outage.find(isProcessFault) ?? failure)?.subject ?? plan.mainGroup.id;
   const waiting = lastOf(outage, 'database-waits');
   const wait: AutomaticStep = [
     { id: 'database-waits', node },
@@ -249,13 +249,16 @@ export function restorationOf(state: DiagnosisContext): Restoration {
     return { causes: [{ id: 'failback', node: failback.values.to }], named: [] };
   const steps = state.actions.filter((action) => action.at >= from && isManualStep(state, action));
   const isPlanned = steps.length === 1 && steps[0] === trigger;
-  const setbacks = state.actions.filter(
+  const delayingActions = state.actions.filter(
     (action) => isPlanned && action.at > from && hasProlonged(state, action, end),
   );
-  if (setbacks.length > 0)
+  if (delayingActions.length > 0)
     return {
-      causes: statements(failuresIn(state, setbacks), { id: 'prolonged', relation: 'effect' }),
-      named: [...steps, ...setbacks],
+      causes: statements(failuresIn(state, delayingActions), {
+        id: 'prolonged',
+        relation: 'effect',
+      }),
+      named: [...steps, ...delayingActions],
     };
   const behindEnd = actionsBehind(state, end);
   const storage = steps.flatMap((step) => storageBehind(state, step));

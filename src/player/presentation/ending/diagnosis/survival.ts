@@ -30,7 +30,7 @@ function networkRedundancyOf(situation: Situation, { part }: Fault): Statement |
   const network = plan.scenario.networks.find(({ id }) => part === id || part.endsWith(`.${id}`));
   const intact = plan.internalNetworks.filter((id) =>
     plan.heartbeatLinks.every(
-      (link) => link.network !== id || world.heartbeatLinks[link.number]?.flowing.value,
+      (link) => link.network !== id || world.heartbeatLinks[link.index]?.flowing.value,
     ),
   );
   const other = intact.find((id) => id !== network?.id);
@@ -42,8 +42,8 @@ function networkRedundancyOf(situation: Situation, { part }: Fault): Statement |
 /** States a fault that has no effect yet. */
 export function latentEffectOf({ world }: Situation, fault: Fault): Statement | undefined {
   const { kind, part, condition } = fault;
-  const isMet = world.startFaults.some((other) => other.part === part && other.isMet);
-  if (condition === 'startup') return { id: 'startup', part, isMet };
+  const isRevealed = world.startFaults.some((other) => other.part === part && other.isRevealed);
+  if (condition === 'startup') return { id: 'startup', part, isRevealed };
   if (kind === 'dirty') return { id: 'dirty', part };
   return kind === 'disk-filling' ? { id: 'faults', faults: [fault] } : undefined;
 }
@@ -85,7 +85,7 @@ export function completionOf(
   if (lastOf(events, 'backup-ended')) return { id: 'new-backup' };
   if (lastOf(events, 'backups-scheduled')) return { id: 'backups-scheduled' };
   const node = hostNodeOf(plan, world);
-  if (node !== plan.subject.owner && world.databaseCopies.length === 0)
+  if (node !== plan.mainGroup.owner && world.databaseCopies.length === 0)
     return { id: 'stays-on', node };
   const catchUp = lastOf(events, 'copy-in-step');
   return catchUp ? { id: 'logs-received', part: catchUp.subject } : { id: 'repaired' };
@@ -111,7 +111,7 @@ export function changeOf(situation: Situation, events: readonly SimulationEvent[
 /** True if the last single message is in a log that Exchange has not closed yet. */
 export function isMessageInCurrentLog({ plan, world, at }: Situation): boolean {
   const [copy] = plan.copies;
-  const message = world.storageGroups[0]?.deeds.findLast(({ kind }) => kind === 'message');
+  const message = world.storageGroups[0]?.loggedChanges.findLast(({ kind }) => kind === 'message');
   if (!copy || !message) return false;
   return message.log >= logPositionOf(replicationStateOf({ plan, world, copy }), at).open;
 }

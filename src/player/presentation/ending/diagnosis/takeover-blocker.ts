@@ -21,7 +21,9 @@ export function takeoverBlockerIn({ plan, world, events }: Situation): TakeoverB
   const { autoDatabaseMountDial } = plan.scenario.parameters;
   if (
     plan.copies.some(
-      (copy) => getPassiveCopy(world, copy).waits !== null && hasSecondCopy({ plan, world, copy }),
+      (copy) =>
+        getPassiveCopy(world, copy).mountDeferralEventId !== null &&
+        hasSecondCopy({ plan, world, copy }),
     ) ||
     world.databaseCopies.some(({ refused }) => Number(refused) > autoDatabaseMountDial)
   )
@@ -32,10 +34,7 @@ export function takeoverBlockerIn({ plan, world, events }: Situation): TakeoverB
   // A group that has tried the other nodes during this outage has a worse problem than its limit.
   if (isLimitReached && !lastOf(outage, 'failover-started')) return 'failover-limit';
   const primary = world.sqlServers.find(({ id }) => id === world.primary.value);
-  if (
-    !primary ||
-    (primary.isPrimary.value && running.some(({ number }) => number === primary.node))
-  )
+  if (!primary || (primary.isPrimary.value && running.some(({ index }) => index === primary.node)))
     return undefined;
   if (isLimitReached) return 'failover-limit';
   return primary.commits === 'asynchronous' ? 'asynchronous-primary' : 'no-replica';

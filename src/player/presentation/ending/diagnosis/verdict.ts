@@ -78,7 +78,7 @@ function repairVerdict(present: DiagnosisContext, pending: Fault | undefined): E
     return {
       state: 'repaired',
       result: [completionOf(situation, recent)],
-      // A reseed is a story of its own.
+      // A reseed is reported separately.
       causes: lastOf(recent, 'seeding-ended') ? [] : earlierOutageOf(present),
     };
   const isRecovered = lastOf(recent, 'mailbox-recovery-ended')?.values.isComplete;

@@ -56,8 +56,8 @@ export type Clauses = Readonly<
 export const MAX_NAMED_PARTS = 3;
 
 export function serviceName(plan: Plan): string {
-  const hasMail = hasMailboxServer(plan) || plan.movingDatabases.length > 0;
-  return hasMail ? 'mail' : groupName(plan, plan.subject.id);
+  const hasMail = hasMailboxServer(plan) || plan.dagDatabases.length > 0;
+  return hasMail ? 'mail' : groupName(plan, plan.mainGroup.id);
 }
 
 /** Names a component for use in the middle of a sentence. */

@@ -48,8 +48,8 @@ export const ONLINE_CLAUSES = {
   unfinished: ({ service }: With) => `${service} is online, but the repair is not finished`,
   'split-brain': 'split-brain: two clusters are running',
   'log-refused': 'the corrupt log failed inspection, so replication stopped',
-  startup: ({ plan, name, part, isMet }: With<'part', { isMet: boolean }>) =>
-    `${plan.nodes.includes(part) ? `${part}’s cluster service` : name(part)} ${isMet ? 'could not start' : 'will fail the next time it starts'}`,
+  startup: ({ plan, name, part, isRevealed }: With<'part', { isRevealed: boolean }>) =>
+    `${plan.nodes.includes(part) ? `${part}’s cluster service` : name(part)} ${isRevealed ? 'could not start' : 'will fail the next time it starts'}`,
   dirty: ({ name, part }: With<'part'>) =>
     `${name(part)} works, but chkdsk will delay its next start`,
 

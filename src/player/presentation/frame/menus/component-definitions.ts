@@ -51,7 +51,7 @@ function serverDefinitionOf(plan: Plan, node: string): string {
     return 'This mailbox server belongs to a database availability group (DAG) and can host one copy of each database.';
   if (plan.nodes.length === 1)
     return 'A standalone server is not part of a cluster, so no other server takes over if it fails.';
-  if (plan.copies.some(({ kind }) => kind.keptBy === 'standby'))
+  if (plan.copies.some(({ kind }) => kind.hostKind === 'standby'))
     return 'In standby continuous replication (SCR), the source server runs the database and the target server keeps a copy that an administrator can activate.';
   return 'A node is a server that belongs to a cluster and can run its services.';
 }
@@ -97,7 +97,7 @@ function defineDisk({ quorum }: Plan, holds: DiskDefinition['holds']): string {
 type Entry = readonly [id: string, definition: string];
 
 function listDefinitions(plan: Plan): readonly Entry[] {
-  const { nodes, subject, copies, movingDatabases } = plan;
+  const { nodes, mainGroup, copies, dagDatabases } = plan;
   const { arrays, disks, networks, witness } = plan.scenario;
   const { sharedStorage, localStorage, storageGroup, databaseCopy } = COMPONENT_DEFINITIONS;
   return [
@@ -107,7 +107,7 @@ function listDefinitions(plan: Plan): readonly Entry[] {
       RESOURCE_DEFINITIONS[type as ResourceType],
     ]),
     ['Services', 'The Information Store and System Attendant are the core Exchange services.'],
-    ...subject.resources.map(({ id, type }): Entry => [id, RESOURCE_DEFINITIONS[type]]),
+    ...mainGroup.resources.map(({ id, type }): Entry => [id, RESOURCE_DEFINITIONS[type]]),
     ...disks.map(({ id, holds }): Entry => [id, defineDisk(plan, holds)]),
     ...arrays.map(({ id, node }): Entry => [
       id,
@@ -115,10 +115,10 @@ function listDefinitions(plan: Plan): readonly Entry[] {
     ]),
     ...networks.map(({ id, role }): Entry => [id, NETWORK_DEFINITIONS[role]]),
     ...copies.map(({ id }): Entry => [id, storageGroup]),
-    ...movingDatabases.flatMap(({ id }) =>
+    ...dagDatabases.flatMap(({ id }) =>
       nodes.map((node): Entry => [`${id}.${node}`, databaseCopy]),
     ),
-    ...[subject.id, subject.name].map((id): Entry => [id, groupDefinitionOf(plan)]),
+    ...[mainGroup.id, mainGroup.name].map((id): Entry => [id, groupDefinitionOf(plan)]),
     ...nodes.map((id): Entry => [id, serverDefinitionOf(plan, id)]),
     ...nodes.map((node): Entry => [
       replicationServiceId(plan.scenario.nodes, node),

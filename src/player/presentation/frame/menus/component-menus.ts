@@ -128,8 +128,8 @@ function networkAndWitnessParts(plan: Plan, world: World): readonly SelectableDi
 
 /** Returns the menu entry for the client-facing group and its resources, except databases. */
 function groupPart(plan: Plan, world: World): SelectableDiagramElement {
-  const { id, resources } = plan.subject;
-  const { owner } = getGroupState(partitionHostingGroup(plan, world), plan.subject);
+  const { id, resources } = plan.mainGroup;
+  const { owner } = getGroupState(partitionHostingGroup(plan, world), plan.mainGroup);
   const nonDatabaseResources = resources.filter(
     (resource) => !plan.allDatabases.includes(resource),
   );

@@ -65,5 +65,5 @@ export function isForAnotherDisk(
   const disk = world.disks.find((candidate) => candidate.id === id);
   const database = plan.resources[databaseId];
   if (!disk || !database || !LOG_ACTION.test(action)) return false;
-  return !databaseDisksOf({ plan, world }, database, 'logs').includes(disk.number);
+  return !databaseDisksOf({ plan, world }, database, 'logs').includes(disk.index);
 }

@@ -23,7 +23,7 @@ function contactsOf(plan: Plan, world: World, node: string): readonly PeerContac
     const links = plan.heartbeatLinks.filter(
       (link) => link.node === node && link.sender === number,
     );
-    const networks = links.map(({ network, number: link }) => ({
+    const networks = links.map(({ network, index: link }) => ({
       network,
       level: world.heartbeatLinks[link]?.level.value,
     }));
@@ -44,7 +44,7 @@ export function noFailoverReason(
   world: World,
   node: string,
 ): readonly [full: string, short: string] | null {
-  if (getById(world.nodes, node).agreement.value !== 'settled') return null;
+  if (getById(world.nodes, node).membershipStage.value !== 'settled') return null;
   for (const contact of contactsOf(plan, world, node)) {
     const network = respondingNetworkOf(contact);
     const peer = diagramNameOf(plan, contact.sender);
@@ -60,8 +60,9 @@ export function failoverConditionsOf(
   world: World,
   node: string,
 ): readonly FailoverConditionView[] {
-  const { service, agreement, system } = getById(world.nodes, node);
-  const ownsGroup = getGroupState(partitionOfNode(world, node), plan.subject).owner.value === node;
+  const { service, membershipStage, system } = getById(world.nodes, node);
+  const ownsGroup =
+    getGroupState(partitionOfNode(world, node), plan.mainGroup).owner.value === node;
   const isRunning = service.value === 'running' && system.value === 'up';
   if (!plan.quorum || !isRunning || ownsGroup) return [];
   const suspectsFailure = contactsOf(plan, world, node).some(
@@ -69,9 +70,11 @@ export function failoverConditionsOf(
       contact.networks.some(({ level }) => level !== 'heard') &&
       respondingNetworkOf(contact) === null,
   );
-  if (agreement.value === 'settled' && !suspectsFailure) return [];
-  const preconditions = failoverPreconditionsOf(plan.quorum.model, agreement.value);
-  const currentIndex = preconditions.findIndex(({ stages }) => stages.includes(agreement.value));
+  if (membershipStage.value === 'settled' && !suspectsFailure) return [];
+  const preconditions = failoverPreconditionsOf(plan.quorum.model, membershipStage.value);
+  const currentIndex = preconditions.findIndex(({ stages }) =>
+    stages.includes(membershipStage.value),
+  );
   return preconditions.map(({ label, shortLabel, activity }, index) => ({
     label,
     shortLabel,

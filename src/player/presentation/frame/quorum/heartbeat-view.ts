@@ -5,7 +5,7 @@ import type { DisplayStatus } from '../display-status.ts';
 export interface OneWayHeartbeatView {
   /** True if the sender is running and the link is up, even if heartbeats are blocked on it. */
   readonly isLinkUp: boolean;
-  /** The fate of the heartbeats, or null if none leave the sender. */
+  /** Whether the heartbeats arrive, or null if none leave the sender. */
   readonly delivery: 'received' | 'lost' | null;
 }
 

@@ -40,8 +40,8 @@ function heartbeatsReceivedOn(
 ): readonly ReceivedHeartbeats[] {
   return plan.heartbeatLinks
     .filter((link) => link.network === network && isListening(world, link.node))
-    .flatMap(({ node, sender, number, acrossSubnets }) => {
-      const link = world.heartbeatLinks[number];
+    .flatMap(({ node, sender, index, acrossSubnets }) => {
+      const link = world.heartbeatLinks[index];
       if (!link) return [];
       const { level, lastHeard, flowing } = link;
       const isMember = getById(world.nodes, node).peers[sender]?.value === 'up';
@@ -86,7 +86,7 @@ function laneFrom(plan: Plan, world: World, network: string, from: number): OneW
   const isOwnCableDown =
     world.networks[network]?.value === 'up' &&
     !isConnectedToNetwork(plan, world, sender, network).holds;
-  const isSent = sender.peers[receiver.number]?.value === 'up' && !isOwnCableDown;
+  const isSent = sender.peers[receiver.index]?.value === 'up' && !isOwnCableDown;
   return { isLinkUp, delivery: isSent ? 'lost' : null };
 }
 

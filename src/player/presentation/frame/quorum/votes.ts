@@ -31,19 +31,19 @@ type Node = World['nodes'][number];
  * that then start to join it, so these count too. Any other node counts only once it has joined.
  */
 function partitionAround({ occurrences }: Execution, world: World, node: Node): readonly string[] {
-  const startOf = ({ service }: Node) => occurrences[service.since];
+  const startOf = ({ service }: Node) => occurrences[service.cause];
   const running = world.nodes.filter(({ id }) => isNodeRunning(world, id));
   const members = running.filter(
-    ({ service, number, peers }) =>
+    ({ service, index, peers }) =>
       service.value === 'running' &&
-      node.peers[number]?.value === 'up' &&
-      peers[node.number]?.value === 'up',
+      node.peers[index]?.value === 'up' &&
+      peers[node.index]?.value === 'up',
   );
   const formedAt = members.map(startOf).find((event) => event?.kind === 'cluster-formed')?.at;
-  const founders = running.filter(
+  const formingNodes = running.filter(
     (candidate) => candidate.service.value === 'joining' && startOf(candidate)?.at === formedAt,
   );
-  return [...members, ...founders].map(({ id }) => id);
+  return [...members, ...formingNodes].map(({ id }) => id);
 }
 
 /** Returns the vote of the witness, or null if only nodes vote. */
@@ -113,7 +113,7 @@ export function strandedPartitionsOf(
   const isIn = (partitions: readonly PartitionVotes[], { id }: Node): boolean =>
     partitions.some(({ members }) => members.includes(id));
   const candidates = world.nodes.filter(({ system, service }) => {
-    const event = occurrences[service.since];
+    const event = occurrences[service.cause];
     const isWithdrawn =
       event?.kind === 'cluster-service-stopped' &&
       event.values.reason === 'stopped-by-administrator';

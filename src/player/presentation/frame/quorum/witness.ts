@@ -13,8 +13,8 @@ import type { WitnessView } from '../types.ts';
 /** Returns the node that is currently arbitrating for the quorum disk or witness. */
 export function arbitratingNodeOf({ nodes }: World): World['nodes'][number] | undefined {
   return nodes.find(
-    ({ id, agreement, leader }) =>
-      ['challenging', 'reserved'].includes(agreement.value) && leader === id,
+    ({ id, membershipStage, leader }) =>
+      ['challenging', 'reserved'].includes(membershipStage.value) && leader === id,
   );
 }
 
@@ -27,7 +27,7 @@ function unlockedStateOf(
     ({ configuration, system }) => configuration.value === 'old' && system.value === 'up',
   );
   const outdatedNodes = outdated.map(({ id }) => diagramNameOf(plan, id));
-  const claim = occurrences[Math.max(...outdated.map(({ configuration }) => configuration.since))];
+  const claim = occurrences[Math.max(...outdated.map(({ configuration }) => configuration.cause))];
   return claim?.kind === 'quorum-reserved'
     ? {
         tone: 'pending',

@@ -39,7 +39,7 @@ export function replicasView(
 ): ReplicasView | null {
   const { plan } = execution.run;
   if (!hasReplicas(plan)) return null;
-  const { name } = plan.subject;
+  const { name } = plan.mainGroup;
   const reports = replicaReportsAt(plan, world, at);
   const owner = ownerOf(plan, world);
   const ownerIndex = Math.max(

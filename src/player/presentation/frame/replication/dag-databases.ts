@@ -47,7 +47,7 @@ export interface DagDatabasesView {
 }
 
 /** True if the cluster has databases that fail over individually, as in a DAG. */
-export const hasDagDatabases = ({ movingDatabases }: Plan): boolean => movingDatabases.length > 0;
+export const hasDagDatabases = ({ dagDatabases }: Plan): boolean => dagDatabases.length > 0;
 
 function copyCellOf(
   context: { readonly plan: Plan; readonly world: World },
@@ -147,7 +147,7 @@ function rankingOf({ occurrences }: Execution, world: World, database: number): 
   const mounting = databaseCopiesOf(world, database).find(
     ({ state }) => state.value === 'mounting',
   );
-  const event = mounting && occurrences[mounting.state.since];
+  const event = mounting && occurrences[mounting.state.cause];
   return event?.kind === 'copy-selected' ? (mounting?.ranking ?? []) : [];
 }
 
@@ -159,14 +159,14 @@ export function dagDatabasesView(
 ): DagDatabasesView | null {
   const { plan } = execution.run;
   if (!hasDagDatabases(plan)) return null;
-  const rows = plan.movingDatabases.map(({ id, number }) => ({
+  const rows = plan.dagDatabases.map(({ id, index }) => ({
     id,
-    mountedCount: databaseCopiesOf(world, number).filter(({ state }) => state.value === 'mounted')
+    mountedCount: databaseCopiesOf(world, index).filter(({ state }) => state.value === 'mounted')
       .length,
     copies: plan.nodes.map((node) => {
       const part = `${id}.${node}`;
       const [displayState, statusText, condition] = copyCellOf({ plan, world }, part, at);
-      const rank = rankingOf(execution, world, number).indexOf(node) + 1 || null;
+      const rank = rankingOf(execution, world, index).indexOf(node) + 1 || null;
       const { lag = 0, preference } = world.databaseCopies.find((copy) => copy.id === part) ?? {};
       return {
         id: part,

@@ -43,7 +43,10 @@ export function failoverDataLossOf(
   at: Instant,
 ): DataLossView | null {
   const { plan, world, copy } = context;
-  const { tail, awaited, waits, owed } = getPassiveCopy(world, copy);
+  const { divergedLogs, serverMoveEventId, mountDeferralEventId, owed } = getPassiveCopy(
+    world,
+    copy,
+  );
   const activeHost = activeCopyHostOf(context);
   const active = diagramNameOf(plan, activeHost.id);
   const passive = diagramNameOf(plan, passiveCopyHostOf(context).id);
@@ -52,10 +55,10 @@ export function failoverDataLossOf(
       caption: `${passive} replaces its diverged logs with logs from ${active}`,
       loss: null,
     };
-  if (tail)
+  if (divergedLogs)
     return {
       caption: 'Result of the failover',
-      loss: tail.loss,
+      loss: divergedLogs.loss,
       isLost: true,
       awaitsRedelivery: owed > 0,
     };
@@ -68,12 +71,13 @@ export function failoverDataLossOf(
     hasUsableCopy(context)
       ? { caption, loss }
       : { caption: `${passive} cannot currently use its copy`, loss: null };
-  if (waits !== null) return lossIfUsable(`If you forced ${passive} to mount the database now`);
-  if (awaited !== null && canReadActiveLogs(context).holds) {
+  if (mountDeferralEventId !== null)
+    return lossIfUsable(`If you forced ${passive} to mount the database now`);
+  if (serverMoveEventId !== null && canReadActiveLogs(context).holds) {
     const outcome = replicationStateOf(context).damaged ? 'undamaged logs' : 'logs: no data loss';
     return { caption: `${passive} copies the remaining ${outcome}`, loss: null };
   }
-  if (awaited !== null) return lossIfUsable(`When ${passive} mounts its copy`);
+  if (serverMoveEventId !== null) return lossIfUsable(`When ${passive} mounts its copy`);
   if (activeHost.system.value !== 'up') return lossIfUsable(`If ${passive} took over now`);
   if (!canPassiveTakeOver(context, votes))
     return { caption: `${passive} cannot currently take over from ${active}`, loss: null };

@@ -44,7 +44,7 @@ export function localDataLossOf(
   at: Instant,
 ): DataLossView | null {
   const { world, copy } = context;
-  const { activation, fetched, loss, owed, seeding } = getPassiveCopy(world, copy);
+  const { activation, activationOutcome, loss, owed, seeding } = getPassiveCopy(world, copy);
   if (canActivateCopy(context) && !activation)
     return world.service.value === 'online'
       ? null
@@ -61,7 +61,7 @@ export function localDataLossOf(
   if (activation)
     return {
       caption: 'Activating the copy',
-      loss: fetched?.loss ?? null,
+      loss: activationOutcome?.loss ?? null,
       isLost: true,
       awaitsRedelivery: true,
     };

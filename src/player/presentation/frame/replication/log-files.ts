@@ -28,25 +28,26 @@ export function logFileOf(
   state: LogState,
   at: Instant,
 ): LogFileView {
-  const { deeds } = replicationStateOf(context).group;
+  const { loggedChanges } = replicationStateOf(context).group;
   const [report] = newestLogReports(context, at, 1, log);
-  const { kept, messages, edits } = report ?? stackOf(log, 1, state);
+  const { redeliverable, messages, edits } = report ?? stackOf(log, 1, state);
   return {
     log,
-    kept,
+    redeliverable,
     messages,
     edits,
     state: report?.isDamaged ? 'damaged' : state,
     ...(state === 'current' && { isOpen: true }),
     ...(state === 'safe' && { isCopied: true }),
     count: 1,
-    deletions: deeds.filter((change) => change.kind === 'purge' && change.log === log).length,
+    deletions: loggedChanges.filter((change) => change.kind === 'purge' && change.log === log)
+      .length,
   };
 }
 
 /** Returns one or more logs whose contents are not drawn. */
 export function stackOf(log: number, count: number, state: LogState): LogFileView {
-  return { log, count, state, kept: 0, messages: 0, edits: 0, deletions: 0 };
+  return { log, count, state, redeliverable: 0, messages: 0, edits: 0, deletions: 0 };
 }
 
 /** Returns the logs on both log disks, given the last log that both have (null if there is none). */
@@ -82,8 +83,8 @@ export function logsOnBothDisks(
   };
 }
 
-const hasChanges = ({ count, kept, messages, edits }: LogFileView): boolean =>
-  count > 1 || kept + messages + edits > 0;
+const hasChanges = ({ count, redeliverable, messages, edits }: LogFileView): boolean =>
+  count > 1 || redeliverable + messages + edits > 0;
 
 /** Marks the logs that only this disk had as lost, and gives the others a new state. */
 export function withUncopiedLogsLost(
@@ -104,7 +105,7 @@ export function withEveryLogLost(logs: readonly LogFileView[]): readonly LogFile
     place === 0
       ? { ...stackOf(1, file.log + file.count - 1, 'lost'), isEveryLog: true }
       : // Only an activation asks the transport dumpster for mail, and that needs a surviving copy.
-        { ...file, kept: 0, messages: file.kept + file.messages },
+        { ...file, redeliverable: 0, messages: file.redeliverable + file.messages },
   );
 }
 
@@ -136,6 +137,6 @@ export function recentlyDiscardedLogs(
 ): DivergedLogs | null {
   const before = stateBeforeLatest(execution, copy, 'tail-discarded', at);
   return before && at <= before.at + DISCARD_DURATION
-    ? getPassiveCopy(before.context.world, copy).tail
+    ? getPassiveCopy(before.context.world, copy).divergedLogs
     : null;
 }

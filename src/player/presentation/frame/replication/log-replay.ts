@@ -14,7 +14,7 @@ export function logReplayView(plan: Plan, world: World, at: Instant): LogReplayV
   if (!database) return null;
   const partition = partitionHostingGroup(plan, world);
   const replayed = countLogsReplayedDuringMount(plan, world, partition, database, at);
-  const { logsToReplay: total, countedFrom } = databaseFilesOf(world, database);
+  const { logsToReplay: total, replayStart } = databaseFilesOf(world, database);
   if (replayed === null || replayed >= total) return null;
   const logsPerTrip = Math.ceil(total / MAX_TRIPS);
   const before = replayed - (replayed % logsPerTrip);
@@ -24,7 +24,7 @@ export function logReplayView(plan: Plan, world: World, at: Instant): LogReplayV
   return {
     replayed,
     total,
-    isFromBackup: countedFrom === 'backup',
+    isFromBackup: replayStart === 'backup',
     logInTransit: stackOf(replayed + 1, 1, 'at-risk'),
     progress: animationProgress(at - leftAt, count * perLog),
   };

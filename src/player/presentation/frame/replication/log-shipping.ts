@@ -70,7 +70,7 @@ function activeSideOf(
   const files = databaseFilesOf(context.world, context.copy.group.database);
   // An activation gives up the logs that it could not copy, long before it finishes.
   const copy = getPassiveCopy(context.world, context.copy);
-  const currentLogs = copy.fetched ? withUncopiedLogsLost(logs, 'safe') : logs;
+  const currentLogs = copy.activationOutcome ? withUncopiedLogsLost(logs, 'safe') : logs;
   const survivingLogs = files.logs.value === 'gone' ? [] : currentLogs;
   return {
     node,
@@ -124,7 +124,7 @@ function asLeftByActivation(
     const { state } = getById(context.world.disks, id);
     const wasEmpty = (holds === 'logs' ? oldFiles.logs : oldFiles.file).value === 'gone';
     return (
-      state.value === 'working' && (wasEmpty || eventTimeOf(execution, state.since) > before.at)
+      state.value === 'working' && (wasEmpty || eventTimeOf(execution, state.cause) > before.at)
     );
   };
   const hasEnded = linkStateOf(context) === 'ended';
@@ -146,8 +146,8 @@ function asLeftByActivation(
 function isActiveOnRight(context: PassiveCopyContext): boolean {
   const active = activeCopyHostOf(context);
   const passive = passiveCopyHostOf(context);
-  if (active.id !== passive.id) return active.number > passive.number;
-  return getPassiveCopy(context.world, context.copy).disks[0] !== context.copy.on[0];
+  if (active.id !== passive.id) return active.index > passive.index;
+  return getPassiveCopy(context.world, context.copy).disks[0] !== context.copy.initialDisks[0];
 }
 
 /** Returns both copies of a storage group, in the order of their hardware. */
@@ -161,10 +161,10 @@ export function logShippingView(
   const replication = replicationStateOf(context);
   const { copy } = replication;
   const link = linkStateOf(context);
-  const tail = copy.tail ?? discarded;
-  const firstLost = tail?.logs[0];
+  const divergedLogs = copy.divergedLogs ?? discarded;
+  const firstLost = divergedLogs?.logs[0];
   const { open, inspected } = logPositionOf(replication, at);
-  const lastCopied = copy.fetched?.log ?? inspected;
+  const lastCopied = copy.activationOutcome?.log ?? inspected;
   const hasCopyQueue = isCopyMountable(copy) || (firstLost !== undefined && link !== 'seeding');
   const logs = logsOnBothDisks(context, hasCopyQueue ? lastCopied : null, at);
   const passive = passiveSideOf(context, parts, logs.passive, at);
@@ -184,16 +184,16 @@ export function logShippingView(
   const transitState = transit?.stage === 'replay' ? 'safe' : 'at-risk';
   const lastLost = firstLost && other.logs.at(-1)?.log;
   const diverged = lastLost && lastLost < open ? logFileOf(context, lastLost, 'at-risk', at) : null;
-  const isWaiting = copy.waits !== null && link !== 'running';
+  const isWaiting = copy.mountDeferralEventId !== null && link !== 'running';
   const limit = replication.parameters.autoDatabaseMountDial;
   return {
     sides: activeIndex === 0 ? [active, other] : [other, active],
     activeIndex,
     link,
     transit: transit && { ...transit, file: logFileOf(context, transit.log, transitState, at) },
-    lostLogs: copy.tail?.many ?? 0,
+    lostLogs: copy.divergedLogs?.count ?? 0,
     diverged,
-    divergedCount: diverged && tail ? tail.many : 0,
+    divergedCount: diverged && divergedLogs ? divergedLogs.count : 0,
     exceededLimit: isWaiting && open - 1 - inspected > limit ? limit : null,
   };
 }

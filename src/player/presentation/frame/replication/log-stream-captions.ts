@@ -56,7 +56,7 @@ export function describeLogStream(
   if (world.service.value === 'down' && canActivateCopy(context))
     return `${standby} must first replay ${waitingLogsText} (${replayTime})`;
   if (!canAccessPassiveDisks(context).holds) return `The copy on ${standby} is unavailable`;
-  const purges = replication.group.deeds.filter(({ kind }) => kind === 'purge');
+  const purges = replication.group.loggedChanges.filter(({ kind }) => kind === 'purge');
   const purge = purges.find(({ isReplayed }) => !isReplayed);
   if (purge) {
     const timeUntilReplay = logReplayTime(replication, purge.log) - at;

@@ -42,7 +42,7 @@ export function logInTransit(replication: ReplicationState, at: Instant): LogTra
     during(next, 'copy', leavesAt, arrivesAt) ??
     during(next, 'inspect', arrivesAt, inspectedAt);
   // A standby copy shows replay in its stack of delayed logs instead.
-  if (shipping || kind.keptBy === 'standby') return shipping;
+  if (shipping || kind.hostKind === 'standby') return shipping;
   const replayedAt = logReplayTime(replication, replayed + 1);
   return during(replayed + 1, 'replay', replayedAt - replayDurationPerLog, replayedAt);
 }

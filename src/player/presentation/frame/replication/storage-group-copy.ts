@@ -27,11 +27,11 @@ function countLogsLeftFromActivation(
   { plan, world, copy }: PassiveCopyContext,
   at: Instant,
 ): number {
-  const { fetched } = getPassiveCopy(world, copy);
-  if (fetched) return fetched.logsToReplay;
+  const { activationOutcome } = getPassiveCopy(world, copy);
+  if (activationOutcome) return activationOutcome.logsToReplay;
   const { database } = copy.group;
-  const { countedFrom, state, logsToReplay } = databaseFilesOf(world, database);
-  if (countedFrom !== 'copy' || state.value !== 'dirty') return 0;
+  const { replayStart, state, logsToReplay } = databaseFilesOf(world, database);
+  if (replayStart !== 'copy' || state.value !== 'dirty') return 0;
   const partition = partitionHostingGroup(plan, world, database.group);
   return logsToReplay - (countLogsReplayedDuringMount(plan, world, partition, database, at) ?? 0);
 }
@@ -67,7 +67,7 @@ export function storageGroupCopyView(
   const logShipping = logShippingView(execution, context, view, discarded, at);
   const activationLoss = (): DataLossView | null => {
     if (view.logStream) return { caption: view.logStream.caption, loss: null };
-    return copy.kind.keptBy === 'cluster'
+    return copy.kind.hostKind === 'cluster'
       ? failoverDataLossOf(context, votes, discarded, at)
       : localDataLossOf(execution, context, view, at);
   };

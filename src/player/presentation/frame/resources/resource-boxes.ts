@@ -34,9 +34,9 @@ const TONES: Readonly<Record<string, DisplayStatus>> = {
   failed: 'failed',
 };
 
-function labelOf({ subject, quorum, diskOf }: Plan, resource: ResolvedResource): string {
+function labelOf({ mainGroup, quorum, diskOf }: Plan, resource: ResolvedResource): string {
   const { type, name, id, disk = '' } = resource;
-  const isOnlyOfType = subject.resources.every(
+  const isOnlyOfType = mainGroup.resources.every(
     (candidate) => candidate.id === id || candidate.type !== type,
   );
   if (type === 'information-store') return 'Information Store';
@@ -49,9 +49,9 @@ function labelOf({ subject, quorum, diskOf }: Plan, resource: ResolvedResource):
   return RESOURCE_CATEGORIES[type].label;
 }
 
-function onlineLabel({ subject }: Plan, { type, address }: ResolvedResource): string {
+function onlineLabel({ mainGroup }: Plan, { type, address }: ResolvedResource): string {
   if (type === 'ip-address') return address ?? 'online';
-  if (type === 'network-name') return subject.name;
+  if (type === 'network-name') return mainGroup.name;
   return type === 'mailbox-database' ? 'mounted' : '';
 }
 
@@ -59,9 +59,12 @@ function onlineLabel({ subject }: Plan, { type, address }: ResolvedResource): st
 function startFaultOf({ startFaults }: World, id: string): StartFaultView | null {
   const resourceFaults = startFaults.filter(({ part }) => part === id);
   if (resourceFaults.length === 0) return null;
-  const nodes = resourceFaults.flatMap(({ only }) => only ?? []);
+  const nodes = resourceFaults.flatMap(({ onlyOnNode }) => onlyOnNode ?? []);
   const where = resourceFaults.length > nodes.length ? 'on any node' : `on ${describeList(nodes)}`;
-  return { isRevealed: resourceFaults.some(({ isMet }) => isMet), label: `Cannot start ${where}` };
+  return {
+    isRevealed: resourceFaults.some(({ isRevealed }) => isRevealed),
+    label: `Cannot start ${where}`,
+  };
 }
 
 /** Returns the number of logs replayed during a mount, or null if the database is not replaying. */
@@ -85,14 +88,17 @@ function resourceBoxOf(
   resource: ResolvedResource,
   at: Instant,
 ): ResourceBoxBeforeLayout {
-  const { state, stateSince, preparing, dueAt, aloneSince } = getResourceState(partition, resource);
+  const { state, stateSince, preparing, dueAt, standbyMoveEventId } = getResourceState(
+    partition,
+    resource,
+  );
   const view = {
     id: resource.id,
     label: labelOf(plan, resource),
     tone: TONES[state.value] ?? 'offline',
     progress: null,
     startFault: startFaultOf(world, resource.id),
-    dependsOn: aloneSince === null ? resource.dependsOn : [],
+    dependsOn: standbyMoveEventId === null ? resource.dependsOn : [],
   };
   switch (state.value) {
     case 'online':
@@ -138,7 +144,7 @@ export function resourceBoxesOf(
   node: string,
   at: Instant,
 ): Pick<NodeView, 'resources' | 'rows' | 'groupSummary'> {
-  const unmarkedBoxes = resourcesRunByOwner(partition, plan.subject).map((resource) => {
+  const unmarkedBoxes = resourcesRunByOwner(partition, plan.mainGroup).map((resource) => {
     const box = resourceBoxOf(plan, world, partition, resource, at);
     if (box.tone === 'failed' && isRepairedStandaloneDisk(plan, world, node, resource))
       return { ...box, tone: 'offline' as const, statusText: 'offline' };

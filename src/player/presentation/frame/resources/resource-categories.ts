@@ -41,12 +41,12 @@ function mergeBoxes(
 
 /** Merges resource boxes by category if their dependencies cannot be stacked. */
 export function groupBoxesByCategory(
-  { subject }: Plan,
+  { mainGroup }: Plan,
   boxes: readonly ResourceBoxBeforeLayout[],
 ): readonly ResourceBoxBeforeLayout[] {
   const categoryOf = (id: string): (typeof RESOURCE_CATEGORIES)[ResourceType] =>
     RESOURCE_CATEGORIES[
-      subject.resources.find((resource) => resource.id === id)?.type ?? 'generic'
+      mainGroup.resources.find((resource) => resource.id === id)?.type ?? 'generic'
     ];
   const labels = [...new Set(boxes.map(({ id }) => categoryOf(id).label))];
   return labels.map((label) => {
@@ -73,7 +73,7 @@ const SUMMARY_LABELS = {
 
 /** Summarises all resources as one status with their average progress. */
 export function groupSummaryOf(
-  { subject, mailboxServers }: Plan,
+  { mainGroup, mailboxServers }: Plan,
   boxes: readonly ResourceBoxBeforeLayout[],
 ): GroupSummaryView {
   const { tone } = mergeBoxes('', boxes, []);
@@ -82,7 +82,7 @@ export function groupSummaryOf(
   const fractions = boxes.map((box) => box.progress ?? (box.tone === 'online' ? 1 : 0));
   const done = fractions.reduce((sum, fraction) => sum + fraction, 0) / fractions.length;
   return {
-    ...(!mailboxServers.includes(subject) && { role: subject.name }),
+    ...(!mailboxServers.includes(mainGroup) && { role: mainGroup.name }),
     tone: isStopping ? 'pending' : tone,
     statusText: isStopping ? 'stopping' : SUMMARY_LABELS[tone],
     progress: isDown || tone === 'online' ? null : Math.round(done * 100) / 100,

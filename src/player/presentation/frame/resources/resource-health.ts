@@ -50,12 +50,12 @@ export function isRepairedStandaloneDisk(
 
 /** Marks online resources as unusable if their dependencies are not online. */
 export function markUnusableDependents(
-  { subject }: Plan,
+  { mainGroup }: Plan,
   boxes: readonly ResourceBoxBeforeLayout[],
 ): readonly ResourceBoxBeforeLayout[] {
   const usable = new Set<string>();
   const isUsable = (id: string): boolean => usable.has(id);
-  for (const { id, dependsOn: allDependencies, dependsOnAny } of subject.steps) {
+  for (const { id, dependsOn: allDependencies, dependsOnAny } of mainGroup.startOrder) {
     const dependsOn = allDependencies.filter((provider) =>
       boxes.some((box) => box.id === provider),
     );

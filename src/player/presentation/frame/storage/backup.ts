@@ -18,12 +18,12 @@ export function backupView(execution: Execution, world: World, at: Instant): Bac
   const [database] = execution.run.plan.databases;
   if (!database) return null;
   const files = databaseFilesOf(world, database);
-  const { restoringSince, backingUpSince, jobEndsAt, backupAt } = files;
-  const isRolledForward = files.countedFrom === 'backup' && files.logsSinceBackup.value === 'kept';
+  const { restoreEventId, backupEventId, jobEndsAt, backupAt } = files;
+  const isRolledForward = files.replayStart === 'backup' && files.logsSinceBackup.value === 'kept';
   const needsReplay =
     isRolledForward && files.file.value !== 'gone' && files.state.value !== 'mounted';
   const view = { database: database.id, isRolledForward, needsReplay };
-  const startEvent = restoringSince ?? backingUpSince;
+  const startEvent = restoreEventId ?? backupEventId;
   if (startEvent === null)
     return {
       ...view,
@@ -32,6 +32,6 @@ export function backupView(execution: Execution, world: World, at: Instant): Bac
     };
   const startedAt = eventTimeOf(execution, startEvent);
   const progress = animationProgress(at - startedAt, jobEndsAt - startedAt);
-  const kind = restoringSince === null ? 'backup' : 'restore';
+  const kind = restoreEventId === null ? 'backup' : 'restore';
   return { ...view, job: { kind, progress }, statusText: `${Math.round(progress * 100)}%` };
 }

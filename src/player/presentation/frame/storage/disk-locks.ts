@@ -45,8 +45,9 @@ export function quorumLockOf(
   const lock = lockOf(plan, world, quorumDisks);
   const challenger = arbitratingNodeOf(world);
   if (!lock || !challenger) return lock;
-  const { id, agreement, agreementSince, stepEndsAt } = challenger;
-  if (agreement.value === 'reserved' && lock.holder === id) return { ...lock, state: 'claimed' };
-  const progress = animationProgress(at - agreementSince, stepEndsAt - agreementSince);
+  const { id, membershipStage, membershipStageSince, stageEndsAt } = challenger;
+  if (membershipStage.value === 'reserved' && lock.holder === id)
+    return { ...lock, state: 'claimed' };
+  const progress = animationProgress(at - membershipStageSince, stageEndsAt - membershipStageSince);
   return { ...lock, challenge: { node: id, progress } };
 }

@@ -30,7 +30,7 @@ export function diskSpaceView(
   at: Instant,
 ): DiskSpaceView | null {
   const disk = getById(world.disks, id);
-  if (!disk.room) return null;
+  if (!disk.freeSpace) return null;
   const context = { plan, world };
   const freeBytes = diskFreeBytes(context, disk, at);
   const fullAt = predictDiskFullTime(context, disk, at);

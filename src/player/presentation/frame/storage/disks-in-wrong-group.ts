@@ -12,14 +12,14 @@ import type { DisksInWrongGroupView } from '../types.ts';
 /** Finds a resource group that wrongly contains disks needed by the mailbox server's databases. */
 function groupWithMisplacedDisks({
   allGroups,
-  subject,
+  mainGroup,
   parts,
 }: Plan): ResolvedResourceGroup | undefined {
-  const requiredDisks = subject.resources.flatMap(({ filesOn }) => filesOn);
+  const requiredDisks = mainGroup.resources.flatMap(({ fileDisks }) => fileDisks);
   return allGroups.find(
     (group) =>
-      group !== subject &&
-      group.resources.some(({ disk = '' }) => requiredDisks.includes(parts[disk]?.number ?? -1)),
+      group !== mainGroup &&
+      group.resources.some(({ disk = '' }) => requiredDisks.includes(parts[disk]?.index ?? -1)),
   );
 }
 
@@ -36,7 +36,7 @@ export function findDisksInWrongGroup(
   const disks = group.resources.flatMap(({ disk }) => disk ?? []);
   return {
     name: group.name,
-    isServerOnOtherNode: getGroupState(partition, plan.subject).owner.value !== node,
+    isServerOnOtherNode: getGroupState(partition, plan.mainGroup).owner.value !== node,
     disks: diskViews(plan, world, at).filter(({ id }) => disks.includes(id)),
   };
 }

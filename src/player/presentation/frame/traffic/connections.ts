@@ -53,7 +53,7 @@ export function clientCableViews(
   const hasLink =
     nodeState.power.value === 'on' && isConnectedToNetwork(plan, world, nodeState, network).holds;
   const isServing =
-    getGroupState(partitionOfNode(world, node), plan.subject).owner.value === node &&
+    getGroupState(partitionOfNode(world, node), plan.mainGroup).owner.value === node &&
     serviceOf(plan, world) === 'online';
   const stateOf = ({ cable, switch: switchId }: Plan['uplinks'][string][number]): CableState => {
     if (getOrThrow(world.cables, cable).value !== 'connected') return 'cut';

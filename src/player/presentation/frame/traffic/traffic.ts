@@ -27,18 +27,18 @@ interface Destination {
 
 /** Returns each server that has a mounted database, or was the last to mount one that is now down. */
 function dagDestinationsOf(plan: Plan, world: World, network: string): readonly Destination[] {
-  const copies = plan.movingDatabases.flatMap(({ number }) => {
-    const all = databaseCopiesOf(world, number);
+  const copies = plan.dagDatabases.flatMap(({ index }) => {
+    const all = databaseCopiesOf(world, index);
     return all.some(isMounted)
       ? all.filter(isMounted)
-      : all.toSorted((a, b) => b.state.since - a.state.since).slice(0, 1);
+      : all.toSorted((a, b) => b.state.cause - a.state.cause).slice(0, 1);
   });
   return world.nodes.flatMap((server) => {
     const hosted = copies.filter((copy) => serverHostingCopy(world, copy) === server);
     const isResponding =
       hosted.some(isMounted) &&
       isNodeRunning(world, server.id) &&
-      isReachableByClients(plan, world, server, network, plan.siteOf[server.number]).holds;
+      isReachableByClients(plan, world, server, network, plan.siteOf[server.index]).holds;
     // While every database is available elsewhere, no user depends on a server that is cut off.
     const isUsed = isResponding || (hosted.length > 0 && world.service.value !== 'online');
     return isUsed ? { node: server.id, isResponding } : [];
@@ -56,11 +56,11 @@ function destinationOf(plan: Plan, world: World, network: string): Destination {
   }
   // A router that ignores gratuitous ARP keeps sending requests to the address's previous node.
   if (plan.quorum && plan.scenario.parameters.gratuitousArpAccepted === 0)
-    return { node: world.addressKnownAt.value, isResponding: false };
+    return { node: world.arpCacheNode.value, isResponding: false };
   // Users try a standby server only after their mailboxes have been reassigned to it.
   const [database] = plan.databases;
-  const home = database && databaseFilesOf(world, database).home.value;
-  return { node: home ?? (plan.quorum ? host : plan.subject.owner), isResponding: false };
+  const home = database && databaseFilesOf(world, database).standbyServer.value;
+  return { node: home ?? (plan.quorum ? host : plan.mainGroup.owner), isResponding: false };
 }
 
 function pathInUse(plan: Plan, world: World, node: string): string | null {
@@ -72,7 +72,7 @@ function pathInUse(plan: Plan, world: World, node: string): string | null {
 
 /** True for a connection that is plugged in, but drops all traffic. */
 const isIsolated = (world: World, id: string): boolean =>
-  world.traffic[id]?.value.passes === 'nothing';
+  world.impairments[id]?.value.passes === 'nothing';
 
 function routeTo(
   plan: Plan,
