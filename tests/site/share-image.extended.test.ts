@@ -16,10 +16,22 @@ test('a social preview image is a 1200 × 630 PNG under 200 kB', async () => {
   expect(bytes.length).toBeLessThan(200_000);
 });
 
-test('a preview image omits title text that its font cannot render', async () => {
-  const draw = async (title: string) => Buffer.from(await renderShareImage({ ...card, title }));
+const draw = async (title: string) => Buffer.from(await renderShareImage({ ...card, title }));
+
+test('a non-breaking hyphen and a narrow space are drawn as ordinary ones', async () => {
+  const special = await draw('A two\u2011node clus\u00ADter in 5\u202Fs');
+  expect(special.equals(await draw('A two-node cluster in 5 s'))).toBe(true);
+});
+
+test('each symbol has a glyph of its own', async () => {
+  const titles = ['', 'RAID backup', ...['≠', '≤', '→'].map((sign) => `RAID ${sign} backup`)];
+  const images = await Promise.all(titles.map(draw));
+  expect(new Set(images.map((image) => image.toString('base64'))).size).toBe(titles.length);
+});
+
+test('a preview image omits a title that its fonts cannot render', async () => {
   const untitled = await draw('');
-  for (const title of ['الميناء (1)', 'כבל', '港のケーブル', '网络', 'เครือข่าย'])
+  for (const title of ['الميناء (1)', 'כבל', '港のケーブル', '网络', 'เครือข่าย', 'RAID 🚫 backup'])
     expect(untitled.equals(await draw(title)), title).toBe(true);
   expect(untitled.equals(await draw('Кабель'))).toBe(false);
   expect((await draw('Ship it 🚀')).equals(await draw('Ship it'))).toBe(true);

@@ -127,21 +127,15 @@ function cardLayout({ site, title, eyebrow, footer }: ShareCard, logoUrl: string
  */
 export async function renderShareImage(card: ShareCard): Promise<Uint8Array<ArrayBuffer>> {
   // These modules are large, so load them only when an image is rendered.
-  const [
-    { default: satori },
-    { Resvg },
-    { shareImageFonts: fonts, removeCharactersMissingFromFont: removeMissingCharacters },
-  ] = await Promise.all([import('satori'), import('@resvg/resvg-js'), import('./typeface.ts')]);
-  const { site, title, eyebrow, footer } = card;
+  const [{ default: satori }, { Resvg }, { shareImageFonts: fonts, drawableText }] =
+    await Promise.all([import('satori'), import('@resvg/resvg-js'), import('./typeface.ts')]);
   const texts = {
-    site: removeMissingCharacters(site),
-    title: removeMissingCharacters(title),
-    footer: removeMissingCharacters(footer),
+    site: await drawableText(card.site),
+    title: await drawableText(card.title),
+    eyebrow: card.eyebrow && (await drawableText(card.eyebrow)),
+    footer: await drawableText(card.footer),
   };
-  const layout = cardLayout(
-    { ...texts, eyebrow: eyebrow && removeMissingCharacters(eyebrow) },
-    await customLogoUrl(),
-  );
+  const layout = cardLayout(texts, await customLogoUrl());
   const svg = await satori(layout, { ...cardSize, fonts });
   const renderer = new Resvg(svg, { font: { loadSystemFonts: false } });
   return new Uint8Array(renderer.render().asPng());
