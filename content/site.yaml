@@ -5,7 +5,7 @@
 
 # name: My cluster notes
 # url: https://example.org/blog/
-# feedAuthority: example.org,2027 # Your domain and this year. Never change it after you publish.
+# feedAuthority: your-domain.org,2027 # Your domain and this year. Never change it after you publish.
 # author: Your name
 # authorType: person # Or organisation
 # logo: logo.png # A square image in this folder. It must show on light and dark backgrounds.

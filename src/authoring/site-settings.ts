@@ -40,6 +40,22 @@ const urlSchema = v.pipe(
   ),
 );
 
+/** The domains that RFC 2606 reserves, and the placeholder in the manual. */
+const EXAMPLE_AUTHORITY =
+  /(?:^|[.@])(?:example\.(?:com|net|org)|example|invalid|localhost|test|your-domain\.org)\.?,/i;
+
+const feedAuthoritySchema = v.pipe(
+  patternSchema(
+    /^[\w.@-]+,\d{4}(?:-\d\d){0,2}$/,
+    'a domain name and a year; use the form "your-domain.org,2027"',
+  ),
+  v.check(
+    (authority) => !EXAMPLE_AUTHORITY.test(authority),
+    ({ input }) =>
+      `${describeValue(input)} has an example domain, which would become part of each article’s permanent ID in the feeds; enter your own domain, or remove this line`,
+  ),
+);
+
 const languageSchema = v.pipe(
   nonEmptyTextSchema,
   v.check(
@@ -70,13 +86,8 @@ export const SITE_SETTINGS_SCHEMA = strictMappingSchema('the settings file', {
     'The public URL of the home page, such as https://example.org/blog/. The environment variable SITE_URL overrides it',
   ],
   feedAuthority: [
-    v.exactOptional(
-      patternSchema(
-        /^[\w.@-]+,\d{4}(?:-\d\d){0,2}$/,
-        'a domain name and a year; use the form "your-domain.org,2027"',
-      ),
-    ),
-    'Your domain name and the current year, such as your-domain.org,2027. Feed readers use it to identify articles, so never change it after you publish',
+    v.exactOptional(feedAuthoritySchema),
+    'Your domain name and the current year, such as your-domain.org,2027. Feed readers use it to identify articles, so never change it after you publish. Defaults to the domain of the site’s URL and 2026',
   ],
   author: [text, 'The author of the articles whose front matter names none'],
   authorType: [

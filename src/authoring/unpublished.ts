@@ -3,6 +3,7 @@ import { articlePaths, articleSlugs, readTexts } from './articles/files.ts';
 import { readArticleFrontMatter } from './articles/front-matter-schema.ts';
 import { articleSlugOfUrl, staticPagePaths } from './articles/links/links.ts';
 import { readSiteSettings } from './site-settings.ts';
+import { findWithheldContent } from './withheld/index.ts';
 
 /** Returns the URL paths of the author guide if the settings omit it. The owner's own files are not among them. */
 export function omittedPagePaths(
@@ -14,7 +15,7 @@ export function omittedPagePaths(
     : [];
 }
 
-/** Returns a function that tells whether a URL from the site root leads to a draft or the omitted author guide. */
+/** Returns a function that tells whether a URL from the site root leads to a page that only the preview has. */
 export function unpublishedLinkMatcher(
   content: ContentFolder = locateProjectContent(),
 ): (url: string) => boolean {
@@ -23,7 +24,10 @@ export function unpublishedLinkMatcher(
       .filter(([, file]) => readArticleFrontMatter(file).data.draft)
       .map(([slug]) => slug),
   );
-  const omitted = new Set(omittedPagePaths(content));
+  const omitted = new Set([
+    ...omittedPagePaths(content),
+    ...findWithheldContent(content).series.map((slug) => `/series/${slug}/`),
+  ]);
   return (url) =>
     drafts.has(articleSlugOfUrl(url)) || omitted.has(url.replace(/\/?(?:[?#].*)?$/, '/'));
 }

@@ -23,8 +23,8 @@ export const siteConfiguration = {
   /** The article that the home page recommends first. If it is missing: part 1 of the first series, or the newest. */
   firstArticle: 'high-availability-fundamentals',
   /**
-   * The domain and year used in the IDs of feed entries (`tag:` URIs, RFC 4151). Feed readers use
-   * the IDs to recognise new articles, so never change this once a feed is public.
+   * The domain and year in the IDs of feed entries (`tag:` URIs, RFC 4151), if the site's URL is unknown.
+   * Feed readers use the IDs to recognise new articles, so never change this once a feed is public.
    */
   feedAuthority: 'pull-the-plug.example,2026',
   /** The number of articles, with excerpts, on each page of a tag or category. */

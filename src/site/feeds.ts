@@ -1,4 +1,3 @@
-import type { AstroIntegration } from 'astro';
 import { createLinkResolver, relativeUrl } from './urls.ts';
 import { lastModifiedOf, type ArticleSummary } from './articles.ts';
 import { siteConfiguration } from './settings.ts';
@@ -168,38 +167,4 @@ export function renderRssFeed(feed: Feed, path: string, home: URL): string {
     'xmlns:dc': 'http://purl.org/dc/elements/1.1/',
   };
   return xmlDocument(xmlElement('rss', { version: '2.0', ...namespaces }, [channel]));
-}
-
-/**
- * Returns a warning if a site with a URL still uses an example domain (RFC 2606) in its feed entry
- * IDs, which cannot be changed after publication.
- */
-export function exampleFeedDomainWarning(
-  site: string | undefined,
-  authority: string,
-): string | undefined {
-  const [domain = ''] = authority.split(',');
-  if (site === undefined || !/(?:^|\.)example(?:\.(?:com|net|org))?$/.test(domain))
-    return undefined;
-  return (
-    `feedAuthority "${authority}" has an example domain. Feed readers use it to identify articles, ` +
-    'so set it in content/site.yaml before you publish the feeds. Use your domain name and the current year, such as "your-domain.org,2027".'
-  );
-}
-
-/** Returns an Astro integration that warns about an example feed authority after a build. */
-export function feedDomainCheckIntegration(): AstroIntegration {
-  let site: string | undefined;
-  return {
-    name: 'feed-authority',
-    hooks: {
-      'astro:config:done'({ config }) {
-        site = config.site;
-      },
-      'astro:build:done'({ logger }) {
-        const warning = exampleFeedDomainWarning(site, siteConfiguration.feedAuthority);
-        if (warning !== undefined) logger.warn(warning);
-      },
-    },
-  };
 }

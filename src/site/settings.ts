@@ -6,12 +6,15 @@ type CompleteSettings = SiteSettings & Required<Omit<SiteSettings, WithoutDefaul
 
 /** Completes the owner's settings with the defaults. */
 export function withDefaultSettings(settings: SiteSettings): CompleteSettings {
-  const { name = defaults.name, author } = settings;
+  const { name = defaults.name, author, url = '' } = settings;
+  const domain = URL.parse(url)?.hostname;
   return {
     ...defaults,
     // The default author is named after the site.
     author: defaults.author.replace(defaults.name, () => name),
     authorType: author === undefined ? 'organisation' : 'person',
+    // The year is fixed, so that the IDs of feed entries stay the same from build to build.
+    ...(domain && { feedAuthority: `${domain},2026` }),
     headerLinks: [],
     footerLinks: [],
     hiddenLinks: [],
@@ -21,4 +24,7 @@ export function withDefaultSettings(settings: SiteSettings): CompleteSettings {
 }
 
 /** The settings in effect. The content check reports invalid ones, which are left out here. */
-export const siteConfiguration: CompleteSettings = withDefaultSettings(readSiteSettings().settings);
+export const siteConfiguration: CompleteSettings = withDefaultSettings({
+  ...readSiteSettings().settings,
+  ...(process.env['SITE_URL'] && { url: process.env['SITE_URL'] }),
+});

@@ -1,10 +1,12 @@
 // Builds the site and the library for the npm package. prepare.mjs runs this file with the
 // project's Node version.
-import { runTool } from '../tools/run-tool.ts';
+import { projectRoot, runTool } from '../tools/run-tool.ts';
 import { buildLibrary } from './build-library.ts';
+import { withholdScenarios } from './withhold-scenarios.ts';
 
 const siteBuild = await runTool('astro', ['build']);
 if (siteBuild.code === 0) {
+  withholdScenarios({ root: projectRoot });
   await buildLibrary();
 } else {
   console.error(

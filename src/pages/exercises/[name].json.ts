@@ -1,9 +1,9 @@
 import type { APIRoute, GetStaticPaths } from 'astro';
-import { findExercise, readExercises } from '#authoring';
-import { isUnavailableArticleLink } from '#site';
+import { findExercise } from '#authoring';
+import { isUnavailableArticleLink, publishedExercises } from '#site';
 
 export const getStaticPaths = (() =>
-  readExercises().exercises.map(({ name }) => ({ params: { name } }))) satisfies GetStaticPaths;
+  publishedExercises().map(({ name }) => ({ params: { name } }))) satisfies GetStaticPaths;
 
 /** An exercise, which an article loads when the reader starts it. */
 export const GET: APIRoute = ({ params: { name = '' } }) => {

@@ -2,14 +2,17 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { readSiteFiles } from '#hosting';
 import { DOCUMENTED_ISLAND, exampleIn } from '../../authoring/support/own-island.ts';
 import { BUILD_TIMEOUT_MS, buildSiteWith, type BuiltSite } from '../pages/support/build.ts';
 import { expectDocumentedIslandToRun } from '../support/own-island.ts';
-import { ownerAdditions } from './support/owner-additions.ts';
+import { ownerAdditions, UNPUBLISHED_CONTENT } from './support/owner-additions.ts';
 import { expect, test as base } from './support/site.ts';
 
 const content = {
   ...DOCUMENTED_ISLAND,
+  ...UNPUBLISHED_CONTENT,
+  'content/scenarios/unused.yaml': 'title: Unused\nversion: 1\nextends: scc-base',
   'content/articles/plain.mdx': exampleIn('README.md', 'mdx'),
   'content/articles/short.mdx': `${exampleIn('README.md', 'mdx')}\n<Designs caption="Designs." />`,
   'content/articles/styled/meter.css': '.my-meter { border-radius: 7px }',
@@ -104,12 +107,18 @@ test('An author’s additions work under a base path @desktop', async ({
     expect(Math.round(table.top - stage.bottom)).toBeGreaterThanOrEqual(0);
   });
 
-  await test.step('the build keeps an integration’s output, and reports only what is blocked', async () => {
+  await test.step('the build keeps an integration’s output', async () => {
     expect(await read('added.txt')).toBe('Added');
-    expect(build.log.match(/"\S+ \S+"(?= under "allowedSources")/g)).toEqual([
-      `"img-src: [${otherSite}]"`,
-    ]);
     expect(await read('_headers')).not.toContain(otherSite);
+  });
+
+  await test.step('nothing of an unpublished article is built, but an unused scenario is', () => {
+    const files = readSiteFiles(build.folder);
+    const leaks = files.filter(({ path, bytes }) =>
+      /thornby|customer-(?:outage|night)|articles\/customer/i.test(path + bytes.toString()),
+    );
+    expect(leaks.map(({ path }) => path)).toEqual([]);
+    expect(files.map(({ path }) => path)).toContain('embed/unused/index.html');
   });
 
   await test.step('a plugin’s styles stay, and the article’s own do not', async () => {

@@ -1,19 +1,20 @@
 import { expect, test } from 'vitest';
-import { exampleFeedDomainWarning } from '../../../src/site/feeds.ts';
+import { readSiteSettings } from '#authoring';
+import { withDefaultSettings } from '../../../src/site/settings.ts';
+import { createTempContent } from '../../authoring/support/content.ts';
 
-const site = 'https://blog.sample.net/';
+const url = 'https://blog.sample.net/notes/';
 
-test.each(['pull-the-plug.example,2026', 'example.org,2026', 'me@blog.example.com,2026'])(
-  'the placeholder domain %s in feed IDs causes a warning if the site URL is set',
+test('feed IDs use the site’s own domain by default', () => {
+  expect(withDefaultSettings({ url }).feedAuthority).toBe('blog.sample.net,2026');
+});
+
+test.each(['sample.net,2027', 'my-example.org,2027', 'example.sample.net,2027'])(
+  'the setting %s is not an example, and overrides that domain',
   (authority) => {
-    expect(exampleFeedDomainWarning(site, authority)).toContain(authority);
-    expect(exampleFeedDomainWarning(undefined, authority), 'no site URL').toBeUndefined();
-  },
-);
-
-test.each(['sample.net,2026', 'my-example.org,2026', 'example.sample.net,2026'])(
-  'the domain %s in feed IDs causes no warning',
-  (authority) => {
-    expect(exampleFeedDomainWarning(site, authority)).toBeUndefined();
+    const content = createTempContent({
+      'content/site.yaml': `url: ${url}\nfeedAuthority: ${authority}`,
+    });
+    expect(withDefaultSettings(readSiteSettings(content).settings).feedAuthority).toBe(authority);
   },
 );

@@ -1,9 +1,10 @@
 import type { APIRoute, GetStaticPaths } from 'astro';
-import { loadScenario, scenarioNames } from '#authoring';
+import { loadScenario } from '#authoring';
 import { packScenario } from '#model';
+import { publishedScenarioNames } from '#site';
 
 export const getStaticPaths = (() =>
-  scenarioNames().map((name) => ({ params: { name } }))) satisfies GetStaticPaths;
+  publishedScenarioNames().map((name) => ({ params: { name } }))) satisfies GetStaticPaths;
 
 /** A scenario, which the playground loads when the reader opens it. */
 export const GET: APIRoute = ({ params: { name = '' } }) =>

@@ -34,6 +34,54 @@ export default {
 
 const FORMULA = '$$\\frac{a}{b}$$ is <b class="mine" style="top:3px">styled</b>.';
 
+const exercise = readFileSync('content/exercises/paused-node.yaml', 'utf8');
+
+/** Unpublished articles and their files. Each has the word "thornby" in its name or its text. */
+export const UNPUBLISHED_CONTENT = {
+  'content/articles/customer.mdx': `---
+title: Thornby
+description: Thornby’s outage.
+date: 2020-01-01
+draft: true
+tags: [Thornby]
+category: Thornby
+series: thornby
+part: 1
+aliases: [/thornby/]
+---
+
+import Notes from '../components/Notes.jsx';
+
+<Simulation scenario="customer-outage" caption="Their cluster." />
+
+<Exercise name="customer-night" />
+
+<Notes client:load />
+
+The <Term>witness</Term> failed, as [the log](/thornby.log) shows.
+`,
+  'content/articles/later/index.md': article('![A rack](./thornby.png)').replace('2020', '2999'),
+  'content/articles/later/thornby.png': Buffer.concat([
+    readFileSync('public/picture.png'),
+    SILENCE,
+  ]),
+  'content/components/Notes.jsx': "import './notes.css';\nexport default () => <p>Thornby</p>;",
+  'content/components/notes.css': '.thornby { color: red }',
+  'content/exercises/customer-night.yaml': exercise.replace(/^title: .*/m, 'title: Thornby'),
+  'content/glossary/witness.md': '---\nterm: witness\ncommonplace: true\n---\n\nAn extra vote.\n',
+  'content/scenarios/customer-outage.yaml': `title: A customer’s cluster
+version: 1
+extends: scc-base
+nodes:
+  - { id: NODE1, name: THORNBY-MX7 }
+try:
+  - { id: power, label: Power off the first node, do: [0s power-off NODE1] }
+`,
+  'content/series/thornby.yaml':
+    'title: Thornby\ndescription: A series.\nparts: [{ title: One, description: A part. }]',
+  'public/thornby.log': '',
+};
+
 /** Returns the files. `otherSite` is the origin of a server that stands in for other sites. */
 export const ownerAdditions = (otherSite: string): Record<string, string | Uint8Array> => ({
   'original.config.mjs': readFileSync('astro.config.mjs'),
@@ -43,7 +91,6 @@ allowedSources:
   frame-src: [${otherSite}]
   script-src: [${otherSite}]`,
   'public/silence.wav': SILENCE,
-  'public/blocked.html': `<img src="${otherSite}/blocked.png" alt="">`,
   'content/components/picture.png': readFileSync('public/picture.png'),
   'content/components/library.js': `export default '${'x'.repeat(1_000_000)}';`,
   'content/components/Field.jsx': `import { useId, useState } from 'preact/hooks';

@@ -1,0 +1,77 @@
+// Decides what the built site leaves out: the unpublished articles, and whatever only they use.
+import { articlePaths, readTexts } from '../articles/files.ts';
+import { readArticleFrontMatter } from '../articles/front-matter-schema.ts';
+import { isPublished } from '../articles/published.ts';
+import { locateProjectContent, type ContentFolder } from '../content-files.ts';
+import { isAuthorsFile, keyOf, readTextFile, referencesIn, sourcePaths } from './references.ts';
+
+/** Browsers and crawlers request these files without a link. */
+const REQUESTED_BY_NAME =
+  /^public\/(?:_\w+|(?:favicon|apple-touch-icon)[^/]*|[^/]+\.webmanifest|(?:ads|humans|llms|robots)\.txt|web\.config)$/;
+
+export interface WithheldContent {
+  /** The paths from the project root, in `content` and `public`. */
+  readonly files: readonly string[];
+  readonly scenarios: readonly string[];
+  readonly exercises: readonly string[];
+  /** The series whose articles are all unpublished. */
+  readonly series: readonly string[];
+}
+
+export const NOTHING_WITHHELD: WithheldContent = {
+  files: [],
+  scenarios: [],
+  exercises: [],
+  series: [],
+};
+
+/** Returns the files that the unpublished articles lead to, but no other file does. */
+function filesUsedOnlyBy(unpublished: readonly string[], content: ContentFolder): string[] {
+  const paths = sourcePaths(content);
+  const pathsByKey = Map.groupBy(
+    paths.filter((path) => isAuthorsFile(path) && !REQUESTED_BY_NAME.test(path)),
+    keyOf,
+  );
+  const reachedFrom = (starts: readonly string[]): Set<string> => {
+    const reached = new Set(starts);
+    // The set grows during the loop.
+    for (const path of reached) {
+      const file = readTextFile(content, path);
+      for (const key of file ? referencesIn(file, unpublished.includes(path)) : [])
+        for (const target of pathsByKey.get(key) ?? []) reached.add(target);
+    }
+    return reached;
+  };
+  const candidates = reachedFrom(unpublished);
+  // A draft can import a published article, which stays published.
+  for (const { path } of articlePaths(content))
+    if (!unpublished.includes(path)) candidates.delete(path);
+  const published = reachedFrom(paths.filter((path) => !candidates.has(path)));
+  return [...candidates].filter((path) => !published.has(path));
+}
+
+/** Finds what only drafts and future-dated articles use. A file that nothing uses is published. */
+export function findWithheldContent(
+  content: ContentFolder = locateProjectContent(),
+): WithheldContent {
+  const articles = [...readTexts(content, articlePaths(content)).values()].map((file) => {
+    const { draft = false, date = '', series } = readArticleFrontMatter(file).data;
+    return { path: file.path, series, isPublished: isPublished({ draft, date }) };
+  });
+  const unpublished = articles.filter((article) => !article.isPublished);
+  if (unpublished.length === 0) return NOTHING_WITHHELD;
+  const files = filesUsedOnlyBy(
+    unpublished.map(({ path }) => path),
+    content,
+  );
+  const namesIn = (folder: string): string[] =>
+    files.flatMap((path) => new RegExp(`^content/${folder}/(.+)\\.ya?ml$`).exec(path)?.[1] ?? []);
+  return {
+    files,
+    scenarios: namesIn('scenarios'),
+    exercises: namesIn('exercises'),
+    series: [...new Set(unpublished.flatMap(({ series }) => series ?? []))].filter(
+      (slug) => !articles.some((article) => article.isPublished && article.series === slug),
+    ),
+  };
+}

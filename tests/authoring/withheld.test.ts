@@ -1,0 +1,107 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { findWithheldContent, unpublishedLinkMatcher } from '#authoring';
+import { withholdScenarios } from '../../src/cli/package/withhold-scenarios.ts';
+import { createTempContent } from './support/content.ts';
+
+const article = (text: string, keys = 'date: 2020-01-01'): string =>
+  `---\ntitle: Notes\ndescription: Short notes.\n${keys}\n---\n\n${text}\n`;
+const draft = (text: string, keys = ''): string =>
+  article(text, `date: 2020-01-01\ndraft: true\n${keys}`);
+
+const SIMULATION = '<Simulation scenario="outage" />';
+const SCENARIOS = {
+  'content/scenarios/outage.yaml': 'extends: customer',
+  'content/scenarios/customer.yml': 'title: A customer’s cluster',
+  'content/scenarios/unused.yaml': 'extends: scc-base',
+};
+const withheldWith = (files: Record<string, string>) =>
+  findWithheldContent(createTempContent({ ...SCENARIOS, ...files }));
+
+const USES: [text: string, files?: Record<string, string>][] = [
+  [SIMULATION],
+  ['<Years scenarios="one-server, outage" />'],
+  ['[Try it](/embed/outage/)'],
+  ['[Try it](/playground/#design=outage)'],
+  ['<Exercise name="night" />', { 'content/exercises/night.yaml': 'scenario: outage' }],
+  ["import Own from '../own/Own';", { 'content/own/Own.tsx': "loadScenario('outage')" }],
+];
+
+test.each(USES)('%s withholds a scenario and its base only in a draft', (text, files) => {
+  const inDraft = withheldWith({ ...files, 'content/articles/a.mdx': draft(text) });
+  expect(inDraft.scenarios.toSorted()).toEqual(['customer', 'outage']);
+  const inBoth = withheldWith({
+    ...files,
+    'content/articles/a.mdx': draft(text),
+    'content/articles/b.mdx': article(text),
+  });
+  expect(inBoth.files).toEqual(['content/articles/a.mdx']);
+});
+
+test('a future-dated article’s exercise is withheld, and an unused one is not', () => {
+  const { exercises } = withheldWith({
+    'content/articles/a.mdx': article('<Exercise name="night" />', 'date: 2999-01-01'),
+    'content/exercises/night.yaml': 'scenario: outage',
+    'content/exercises/day.yaml': 'scenario: scc-base',
+  });
+  expect(exercises).toEqual(['night']);
+});
+
+test.each([
+  [
+    'content/articles/b.mdx',
+    article(`The "outage" scenario. {/* ${SIMULATION} */} \`${SIMULATION}\``),
+  ],
+  ['content/articles/b.mdx', article('[Next](./a.mdx)')],
+  ['components/reference/example.mdx', SIMULATION],
+])('a mere mention in %s does not publish a draft’s scenario', (path, text) => {
+  const { scenarios } = withheldWith({ 'content/articles/a.mdx': draft(SIMULATION), [path]: text });
+  expect(scenarios).toContain('outage');
+});
+
+test.each([
+  ['content/symptoms/slow.md', '---\nscenario: customer\n---', ['outage']],
+  ['content/scenarios/other.yaml', 'extends: customer', ['outage']],
+  ['content/articles/b.mdx', article("import Part from './a.mdx';"), []],
+])('what %s uses is published', (path, text, withheld) => {
+  const { scenarios } = withheldWith({ 'content/articles/a.mdx': draft(SIMULATION), [path]: text });
+  expect(scenarios).toEqual(withheld);
+});
+
+test('a public file is withheld if only drafts lead to it', () => {
+  const withheld = ['public/rack 2.png', 'public/demo/index.html', 'public/demo/app.js'];
+  const kept = ['public/shared.pdf', 'public/absolute.pdf', 'public/robots.txt'];
+  const links = kept.map((path) => `[A file](${path.slice('public'.length)})`).join(' ');
+  const { files } = withheldWith({
+    ...Object.fromEntries([...withheld, ...kept, 'public/unused.pdf'].map((path) => [path, ''])),
+    'public/demo/index.html': '<script src="app.js"></script>',
+    'content/articles/a.md': draft(`![A rack](/rack%202.png) <iframe src="/demo/"> ${links}`),
+    'content/pages/about.md': '[One](/shared.pdf) [Two](https://sample.net/blog/absolute.pdf)',
+  });
+  expect(files.toSorted()).toEqual(['content/articles/a.md', ...withheld].toSorted());
+});
+
+test('a series has no page while all its articles are unpublished', () => {
+  const isUnpublished = unpublishedLinkMatcher(
+    createTempContent({
+      'content/articles/a.md': draft('', 'series: hidden'),
+      'content/articles/b.md': draft('', 'series: begun'),
+      'content/articles/c.md': article('', 'date: 2020-01-01\nseries: begun'),
+    }),
+  );
+  expect(['/series/hidden/', '/series/begun/'].map(isUnpublished)).toEqual([true, false]);
+});
+
+test('npm is told to ignore the withheld scenarios, after the owner’s own rules', () => {
+  const path = 'content/scenarios/.npmignore';
+  const content = createTempContent({
+    ...SCENARIOS,
+    'content/articles/a.mdx': draft(SIMULATION),
+    [path]: 'own.yaml',
+  });
+  withholdScenarios(content);
+  withholdScenarios(content);
+  const rules = readFileSync(join(content.root, path), 'utf8').match(/^[^#\n].*/gm);
+  expect(rules).toEqual(['own.yaml', '/outage.y*ml', '/customer.y*ml']);
+});
