@@ -3,6 +3,7 @@
 # (needs the AWS CLI). Run both nightly to publish future-dated posts. Use cloudfront.js for folder
 # URLs, and map errors 403 and 404 to /404.html with status 404, never to the home page. Give the
 # default cache behaviour the settings in cloudfront-behaviour.json, for compression and HTTPS.
+# The script deletes the files that the site has withdrawn, and leaves all others alone.
 # CloudFront functions do not run for missing pages, so the optional security headers need a policy,
 # which the Free and Pro flat-rate plans do not allow:
 # aws cloudfront create-response-headers-policy \
@@ -26,28 +27,33 @@ upload() {
   done
   "${copy[@]}" "${typed[@]}" "$@"
 }
-upload assets/ "public, max-age=31536000, immutable"
-upload "" "no-cache" --exclude "assets/*" --exclude sw.js
-# The service worker is uploaded after all the files that it caches.
-aws s3 cp dist/sw.js "s3://$bucket/sw.js" --cache-control "no-cache" --content-type "text/javascript"
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+mkdir "$work/redirects"
 # cloudfront.js cannot tell that an old URL such as /post.html is a folder. S3 allows an object with
 # the same name as a folder, so each such folder gets a page that adds the slash.
-redirects=$(mktemp -d)
-trap 'rm -rf "$redirects"' EXIT
-keep=(--exclude "assets/*")
 while IFS= read -r folder; do
   [ -f "$folder/index.html" ] || continue
   # A local folder cannot have the same name as a file, so each depth is uploaded separately.
   slashes=${folder//[!\/]/}
-  page=$redirects/${#slashes}/${folder#dist/}
+  page=$work/redirects/${#slashes}/${folder#dist/}
   mkdir -p "${page%/*}"
   printf '<!doctype html><meta http-equiv="refresh" content="0; url=./%s/">' "${folder##*/}" >"$page"
-  keep+=(--exclude "${folder#dist/}")
 done < <(find dist -type d -name '?*.*')
-# Deletes old files. Old assets stay because open or cached pages may still use them. Windows limits
-# the length of a command, so only about 250 redirects stay; the next step restores any others.
-aws s3 sync dist "s3://$bucket" "${keep[@]:0:500}" --delete --size-only
-for batch in "$redirects"/*/; do
+# The bucket keeps a record of the files that this site has published.
+record=.published-files
+AWS_CLI_OUTPUT_ENCODING=UTF-8 aws s3api list-objects-v2 --bucket "$bucket" --query 'Contents[].Key' --output json >"$work/keys.json"
+touch "$work/record"
+if grep -qF "\"$record\"" "$work/keys.json"; then aws s3 cp "s3://$bucket/$record" "$work/record"; fi
+node "$(dirname "$0")/s3-plan.mjs" "$work" "${2:-}"
+aws s3 cp "$work/interim-record" "s3://$bucket/$record"
+upload assets/ "public, max-age=31536000, immutable"
+upload "" "no-cache" --exclude "assets/*" --exclude sw.js --exclude "$record" --exclude ".git/*"
+# The service worker is uploaded after all the files that it caches.
+aws s3 cp dist/sw.js "s3://$bucket/sw.js" --cache-control "no-cache" --content-type "text/javascript"
+for batch in "$work"/redirects/*/; do
   [ -d "$batch" ] || continue
   aws s3 cp "$batch" "s3://$bucket" --recursive --cache-control "no-cache" --content-type "text/html; charset=utf-8"
 done
+while IFS= read -r -d '' -u 3 key; do aws s3 rm "s3://$bucket/$key"; done 3<"$work/withdrawn"
+aws s3 cp "$work/final-record" "s3://$bucket/$record"

@@ -1,4 +1,4 @@
-// The dev server has no Content Security Policy, so the build reports what the policy will block.
+// The dev server has no Content Security Policy, so the build stops at what the policy would block.
 import { isUrlAllowed } from '#authoring/source-matching';
 import { INLINE_SCRIPT_SELECTOR, UNSAFE_INLINE, type Policy } from './content-security-policy.ts';
 import type { HtmlPage } from './html-page.ts';
@@ -7,6 +7,8 @@ import type { HtmlPage } from './html-page.ts';
 export interface MissingSource {
   readonly directive: string;
   readonly source: string;
+  /** The URL or code that needs the source. */
+  readonly text: string;
 }
 
 const URL_ATTRIBUTES = [
@@ -44,8 +46,8 @@ const CREATES_STYLE = /createElement\(["'`]style["'`]\)|["'`]<style>/;
 function checkUrl(directive: string, url: string | undefined, policy: Policy): MissingSource[] {
   if (!url || url === 'about:blank' || isUrlAllowed(url, policy[directive])) return [];
   const parsed = URL.parse(url.replace(/^\/\//, 'https://'));
-  if (!parsed) return [{ directive, source: "'self'" }];
-  return [{ directive, source: parsed.host ? parsed.origin : `'${parsed.protocol}'` }];
+  if (!parsed) return [{ directive, source: "'self'", text: url }];
+  return [{ directive, source: parsed.host ? parsed.origin : `'${parsed.protocol}'`, text: url }];
 }
 
 const checkUrlsIn = (text: string, patterns: UrlPatterns, policy: Policy): MissingSource[] =>
@@ -53,14 +55,20 @@ const checkUrlsIn = (text: string, patterns: UrlPatterns, policy: Policy): Missi
     [...text.matchAll(pattern)].flatMap(([, url]) => checkUrl(directive, url, policy)),
   );
 
-const checkInline = (directive: string, policy: Policy): MissingSource[] =>
-  policy[directive]?.includes(UNSAFE_INLINE) ? [] : [{ directive, source: UNSAFE_INLINE }];
+const checkInline = (
+  directive: string,
+  text: string | undefined,
+  policy: Policy,
+): MissingSource[] =>
+  text === undefined || policy[directive]?.includes(UNSAFE_INLINE)
+    ? []
+    : [{ directive, source: UNSAFE_INLINE, text }];
 
 /** Finds only the URLs that the script spells out, not those that it computes. */
 export const missingSourcesOfScript = (script: string, policy: Policy): MissingSource[] => [
   ...checkUrlsIn(script, SCRIPT_URLS, policy),
   ...checkUrlsIn(script, CREATED_SCRIPT_URLS, policy),
-  ...(CREATES_STYLE.test(script) ? checkInline('style-src', policy) : []),
+  ...checkInline('style-src', CREATES_STYLE.exec(script)?.[0], policy),
 ];
 
 export function missingSourcesOfPage(page: HtmlPage, policy: Policy): MissingSource[] {
@@ -68,11 +76,10 @@ export function missingSourcesOfPage(page: HtmlPage, policy: Policy): MissingSou
     page.querySelectorAll(selector).map(({ rawText }) => rawText);
   const valuesOf = (attribute: string): string[] =>
     page.querySelectorAll(`[${attribute}]`).map((element) => element.getAttribute(attribute) ?? '');
-  const hasEventHandler = page
+  const eventHandler = page
     .getElementsByTagName('*')
-    .some(({ rawAttributes }) =>
-      Object.keys(rawAttributes).some((name) => /^on[a-z]+$/i.test(name)),
-    );
+    .flatMap(({ rawAttributes }) => Object.keys(rawAttributes))
+    .find((name) => /^on[a-z]+$/i.test(name));
   return [
     ...URL_ATTRIBUTES.flatMap(([directive, selector, attribute]) =>
       page
@@ -84,23 +91,26 @@ export function missingSourcesOfPage(page: HtmlPage, policy: Policy): MissingSou
     ...[...textsOf('style'), ...valuesOf('style')].flatMap((css) =>
       checkUrlsIn(css, STYLE_URLS, policy),
     ),
-    ...(hasEventHandler ? checkInline('script-src', policy) : []),
+    ...checkInline('script-src', eventHandler && `${eventHandler}=`, policy),
   ];
 }
 
-/** Returns one warning for each missing source, however many files need it. */
-export function blockedResourceWarnings(
+/**
+ * Throws an error with one line for each missing source, however many files need it.
+ * @param findInSources returns the `file:line` of the project that has a text
+ */
+export function rejectBlockedResources(
   missingByPath: ReadonlyMap<string, readonly MissingSource[]>,
-): string[] {
-  const pathsBySetting = new Map<string, Set<string>>();
-  for (const [path, missing] of missingByPath) {
-    for (const { directive, source } of missing) {
-      const setting = `${directive}: [${source}]`;
-      pathsBySetting.set(setting, (pathsBySetting.get(setting) ?? new Set<string>()).add(path));
-    }
-  }
-  return [...pathsBySetting].map(([setting, [first, ...others]]) => {
-    const files = others.length > 0 ? `${first} (and ${others.length} more)` : first;
-    return `${files} uses content that the security policy blocks; to allow it, add "${setting}" under "allowedSources" in content/site.yaml`;
+  findInSources?: (text: string) => string | undefined,
+): void {
+  const uses = [...missingByPath].flatMap(([path, all]) => all.map((use) => ({ ...use, path })));
+  const bySetting = Map.groupBy(uses, ({ directive, source }) => `${directive}: [${source}]`);
+  const lines = [...bySetting].flatMap(([setting, [first]]) => {
+    if (!first) return [];
+    // A short piece of code, unlike a URL, may also be in a file that has nothing to do with it.
+    const place = first.source === UNSAFE_INLINE ? undefined : findInSources?.(first.text);
+    return `${place ?? `/${first.path}`}: the security policy would block ${first.text}; remove it, or add "${setting}" under "allowedSources" in content/site.yaml`;
   });
+  // A stack trace is of no use to an author.
+  if (lines.length > 0) throw Object.assign(new Error(lines.join('\n')), { stack: '' });
 }

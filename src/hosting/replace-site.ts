@@ -1,6 +1,7 @@
-import { existsSync, promises as fs } from 'node:fs';
+import { existsSync, promises as fs, readFileSync, realpathSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { describeFiles, listFiles, RECORD_FILE, recordOf, unrecorded } from './published-files.mjs';
 
 type Move = readonly [from: string, to: string];
 
@@ -50,6 +51,27 @@ async function moveAll(moves: readonly Move[], retryDelay: number): Promise<void
   }
 }
 
+/** Finder and Explorer write these files into any folder that they show. */
+const SYSTEM_FILE = /(?:^|\/)(?:\.DS_Store|\._[^/]*|Thumbs\.db|desktop\.ini)$/i;
+
+/** Throws if replacing the folder would delete a file that no build wrote. */
+export function rejectOtherFiles(siteFolder: string, projectRoot: string): void {
+  if (!existsSync(siteFolder)) return;
+  const recordFile = join(siteFolder, RECORD_FILE);
+  const hasRecord = existsSync(recordFile);
+  // Earlier releases kept no record, and emptied the project's own `dist` in every build.
+  const isOwnDist = realpathSync(siteFolder) === join(realpathSync(projectRoot), 'dist');
+  if (!hasRecord && isOwnDist && existsSync(join(siteFolder, 'index.html'))) return;
+  const others = unrecorded(
+    listFiles(siteFolder).filter((path) => !SYSTEM_FILE.test(path)),
+    hasRecord ? readFileSync(recordFile, 'utf8') : '',
+  );
+  if (others.length === 0) return;
+  throw new Error(
+    `${siteFolder} was not replaced, because it has files that the build did not write: ${describeFiles(others)}. Move them to the "public" folder to publish them with the site, or else out of the way, and build again.`,
+  );
+}
+
 /**
  * Replaces the previous site with a completed build. Keeps `.git`, for authors who publish from it.
  * @param retryDelay the first wait for a locked file, in milliseconds
@@ -70,6 +92,7 @@ export async function replaceSiteWithNewBuild(
   if (realBuildPath.startsWith(realSitePath) || realSitePath.startsWith(realBuildPath)) {
     throw new Error(`Cannot replace ${siteFolder} with ${buildFolder}: one contains the other.`);
   }
+  await fs.writeFile(join(buildFolder, RECORD_FILE), recordOf(listFiles(buildFolder)));
   const oldSite = await fs.mkdtemp(`${resolve(buildFolder)}-old-`);
   await moveAll(
     [

@@ -100,6 +100,6 @@ test.each([
   const page = parseHtmlPage(html);
   const missingWith = (added: Policy) =>
     missingSourcesOfPage(page, contentSecurityPolicyOf(page, added));
-  expect(missingWith({})).toEqual([{ directive, source }]);
+  expect(missingWith({})).toMatchObject([{ directive, source }]);
   expect(missingWith({ [directive]: [source] })).toEqual([]);
 });

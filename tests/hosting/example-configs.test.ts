@@ -59,10 +59,9 @@ test('Cloudflare adds a slash only to folders, so the relative URLs in /slides.h
   expect(read('wrangler.jsonc')).toContain('"html_handling": "auto-trailing-slash"');
 });
 
-test('the nightly job for nginx deletes withdrawn articles, but keeps old assets', () => {
-  expect(read('nginx.conf')).toContain(
-    "rsync -r --delete-after --filter='protect /assets/*' dist/ ",
-  );
+test('no example or instruction mirrors dist, which would delete other files', () => {
+  for (const name of [...readdirSync('hosting'), '../docs/hosting.md'])
+    expect(read(name), name).not.toMatch(/--delete|\/MIR|\/PURGE/i);
 });
 
 test('no example sets or removes the Content-Security-Policy header of the server’s owner', () => {

@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { hostingIntegration } from '../../src/hosting/index.ts';
-import { replaceSiteWithNewBuild } from '../../src/hosting/replace-site.ts';
+import { rejectOtherFiles, replaceSiteWithNewBuild } from '../../src/hosting/replace-site.ts';
 
 function newFolder(): string {
   const root = mkdtempSync(join(tmpdir(), 'site-'));
@@ -50,7 +50,12 @@ test.each([0, 3])(
     const { root, built, site } = oldSiteAndBuild();
     lock(join(site, 'index.html'), refusals);
     await replaceSiteWithNewBuild(built, site, 0);
-    expect(readdirSync(site).sort()).toEqual(['.git', 'articles', 'index.html']);
+    expect(readdirSync(site).sort()).toEqual([
+      '.git',
+      '.published-files',
+      'articles',
+      'index.html',
+    ]);
     expect(readFileSync(join(site, 'index.html'), 'utf8')).toBe('new');
     expect(readdirSync(root)).toEqual(['dist']);
   },
@@ -82,6 +87,21 @@ test.each([
     join(root, site),
   );
   expect(readFileSync(page, 'utf8')).toBe('whole');
+});
+
+test('a file that no build wrote stops the next build from replacing the folder', async () => {
+  const { root, built, site } = oldSiteAndBuild();
+  await replaceSiteWithNewBuild(built, site);
+  for (const path of ['.DS_Store', '.git/HEAD']) writeFileSync(join(site, path), '');
+  expect(() => rejectOtherFiles(site, root)).not.toThrow();
+  writeFileSync(join(site, 'CNAME'), '');
+  expect(() => rejectOtherFiles(site, root)).toThrow('CNAME');
+});
+
+test('without a record, only the project’s own dist is replaced', () => {
+  const { root, site } = oldSiteAndBuild();
+  expect(() => rejectOtherFiles(site, root)).not.toThrow();
+  expect(() => rejectOtherFiles(site, newFolder())).toThrow('gone.html');
 });
 
 test('the Astro integration sets outDir through updateConfig without mutating the configuration', () => {

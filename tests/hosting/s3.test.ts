@@ -5,23 +5,35 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { cacheControlHeaderFor } from '../../src/hosting/headers.ts';
+import { RECORD_FILE, recordOf } from '../../src/hosting/published-files.mjs';
 import { runWithStubbedProgram } from './support/stub-program.ts';
 
+/** The objects in the bucket. The stand-in for `aws` serves only their keys and the record. */
+interface Bucket {
+  readonly keys: readonly string[];
+  readonly published: readonly string[];
+}
+
 /** Uploads a site that has these pages, and returns the lines that the stand-in for `aws` prints. */
-function upload(pages: readonly string[], stub: string): string[] {
+function upload(pages: readonly string[], stub: string, bucket?: Bucket): string[] {
   const root = mkdtempSync(join(tmpdir(), 's3-'));
-  for (const page of pages) {
+  for (const page of ['', ...pages]) {
     mkdirSync(join(root, 'dist', page), { recursive: true });
     writeFileSync(join(root, 'dist', page, 'index.html'), '');
   }
+  writeFileSync(join(root, 'keys'), JSON.stringify(bucket ? [RECORD_FILE, ...bucket.keys] : null));
+  writeFileSync(join(root, 'record'), recordOf(bucket?.published ?? []));
+  const aws = `case "$2 $3" in list-objects-v2*) cat keys;; "cp s3:"*) cp record "$4";; *) ${stub};; esac`;
   const command = ['bash', '-c', 'cd "$0" && bash "$1" bucket', root, resolve('hosting/s3.sh')];
-  const output = runWithStubbedProgram('aws', stub, command);
-  rmSync(root, { recursive: true });
-  return output.trimEnd().split('\n');
+  try {
+    return runWithStubbedProgram('aws', aws, command).trimEnd().split('\n');
+  } finally {
+    rmSync(root, { recursive: true });
+  }
 }
 
 const calls = upload(['articles/one'], 'echo "$*"');
-const copyCommands = calls.filter((call) => call.startsWith('s3 cp '));
+const copyCommands = calls.filter((call) => call.startsWith('s3 cp dist'));
 
 /** Returns the `cp` commands that upload the file. The last filter that matches it decides. */
 function uploadsOf(file: string): string[] {
@@ -60,21 +72,31 @@ test.each([
   );
 });
 
-test('assets are uploaded first and the service worker last, and then old files are deleted', () => {
+test('assets are uploaded first and the service worker last, between two updates of the record', () => {
   const routes = copyCommands.map((call) => call.split(' ').slice(2, 4).join(' '));
   expect(routes.filter((route, index) => route !== routes[index - 1])).toEqual([
     'dist/assets/ s3://bucket/assets/',
     'dist/ s3://bucket/',
     'dist/sw.js s3://bucket/sw.js',
   ]);
-  expect(calls.slice(copyCommands.length)).toEqual([
-    's3 sync dist s3://bucket --exclude assets/* --delete --size-only',
-  ]);
+  expect([calls[0], calls.at(-1)]).toEqual(
+    ['interim', 'final'].map((name) =>
+      expect.stringContaining(`${name}-record s3://bucket/${RECORD_FILE}`),
+    ),
+  );
 });
 
-test('a redirect that is still needed is not deleted', () => {
-  expect(upload(['2009/post.html'], 'echo "$*"')).toContain(
-    's3 sync dist s3://bucket --exclude assets/* --exclude 2009/post.html --delete --size-only',
+test('only the pages that the site published and has withdrawn are deleted', () => {
+  const published = ['index.html', 'old page/index.html', 'post.html', 'assets/old.js'];
+  const bucket = { keys: [...published, 'backups/mail.bak'], published };
+  expect(
+    upload(['post.html'], 'echo "$*"', bucket).filter((call) => !call.startsWith('s3 cp')),
+  ).toEqual(['s3 rm s3://bucket/old page/index.html']);
+});
+
+test('the upload stops at a bucket that holds another site', () => {
+  expect(() => upload([], 'exit 1', { keys: ['index.html'], published: [] })).toThrow(
+    '--overwrite',
   );
 });
 

@@ -152,7 +152,7 @@ test('the host configuration files exist, and no other file name starts with a d
   for (const path of ['_headers', '_redirects', '.nojekyll', 'sw.js'])
     expect(paths).toContain(path);
   const specialFiles = [...paths].filter((path) => /(?:^|\/)[._]/.test(path));
-  expect(specialFiles).toEqual(['.nojekyll', '_headers', '_redirects']);
+  expect(specialFiles).toEqual(['.nojekyll', '.published-files', '_headers', '_redirects']);
 });
 
 test('no file contains the path of the build folder', () => {
