@@ -31,7 +31,15 @@ test('each symbol has a glyph of its own', async () => {
 
 test('a preview image omits a title that its fonts cannot render', async () => {
   const untitled = await draw('');
-  for (const title of ['الميناء (1)', 'כבל', '港のケーブル', '网络', 'เครือข่าย', 'RAID 🚫 backup'])
+  for (const title of [
+    'الميناء (1)',
+    'כבל',
+    '港のケーブル',
+    '网络',
+    'เครือข่าย',
+    'RAID 💾 backup',
+    '❌ RAID is a backup',
+  ])
     expect(untitled.equals(await draw(title)), title).toBe(true);
   expect(untitled.equals(await draw('Кабель'))).toBe(false);
   expect((await draw('Ship it 🚀')).equals(await draw('Ship it'))).toBe(true);

@@ -39,7 +39,8 @@ async function canDraw(text: string): Promise<boolean> {
   return isComplete;
 }
 
-const EMOJI = String.raw`[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}\s]+`;
+/** The excluded emoji mean "not". */
+const EMOJI = String.raw`(?:(?![❌❎⛔🚫])[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}\s])+`;
 const OUTER_EMOJI = new RegExp(`^${EMOJI}|${EMOJI}$`, 'gu');
 
 /**
