@@ -7,8 +7,6 @@ import type { Run } from './execute.ts';
 export interface Branch extends Run {
   /** The latest time that the reader has viewed. */
   readonly seenUntil: Instant;
-  /** The branch that this one forked from and when, or null if it starts from the beginning. */
-  readonly forkPoint: { readonly branch: number; readonly at: Instant } | null;
   /** True if the article loaded this run and the reader has not acted on it yet. */
   readonly isLoadedByArticle?: true;
 }
@@ -20,7 +18,7 @@ export interface RunHistory {
 }
 
 function branchFromStart({ plan, actions }: Run): Branch {
-  return { plan, actions, seenUntil: plan.scenario.start, forkPoint: null };
+  return { plan, actions, seenUntil: plan.scenario.start };
 }
 
 export function createRunHistory(plan: Plan): RunHistory {
@@ -60,7 +58,7 @@ export function addActions(
   const kept = branch.actions.filter(({ at }) => at <= cursor);
   const next: Branch = { ...branch, actions: [...kept, ...actions], seenUntil: cursor };
   if (isLoadedByArticle || branch.seenUntil <= cursor) return replaceCurrent(history, next);
-  return addBranch(history, { ...next, forkPoint: { branch: history.current, at: cursor } });
+  return addBranch(history, next);
 }
 
 /** Starts a new branch from the beginning, replacing the current branch if that is unused. */

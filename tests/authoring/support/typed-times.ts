@@ -2,7 +2,12 @@
 // that state, so the tests record the state at each typed time, and can then find it again.
 import { articleSlugs, getArticleSimulation, indexArticleSimulations } from '#authoring';
 import { planOf, type Instant } from '#model';
-import { formatRunMetric, nodeActivityOf, phaseAt, type NarratedRun } from '#presentation';
+import {
+  formatRunMetric,
+  intervalValueAtTime,
+  nodeActivityOf,
+  type NarratedRun,
+} from '#presentation';
 import { readArticleFile } from '../../../src/authoring/articles/files.ts';
 import { findMdxComponentUsages } from '../../../src/authoring/articles/mdx-component-usages.ts';
 import {
@@ -55,7 +60,7 @@ export function stateAt(run: NarratedRun, at: Instant): string {
   return [
     `after ${event?.kind ?? 'the start'}`,
     `service ${world.service.value}`,
-    `phase ${phaseAt(timeline, at)}`,
+    `phase ${intervalValueAtTime(timeline.phases, at)}`,
     `owner ${formatRunMetric('owner', run, at)}`,
     ...plan.nodes.map((node) => `${node} ${nodeActivityOf(plan, world, node)}`),
     ...(plan.copies.length > 0 ? [`copy ${formatRunMetric('copy-status', run, at)}`] : []),

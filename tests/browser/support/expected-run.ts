@@ -9,7 +9,7 @@ import {
   type Sentence,
 } from '#model';
 import {
-  phaseAt,
+  intervalValueAtTime,
   formatRunMetric,
   sentenceFor,
   narrateRun,
@@ -78,7 +78,7 @@ export class ExpectedRun {
   }
 
   phase(at: Instant): PhaseKey {
-    return phaseAt(this.narratedRun.timeline, at);
+    return intervalValueAtTime(this.narratedRun.timeline.phases, at) ?? 'rest';
   }
 
   metric(name: RunMetricName, at: Instant = this.end): string {

@@ -39,7 +39,6 @@ test('an action added after rewinding starts a branch and keeps the original run
       { at: 41, action: powerOff },
     ],
     seenUntil: 40,
-    forkPoint: { branch: 0, at: 40 },
   });
 });
 
@@ -92,9 +91,6 @@ test('no sequence of actions and rewinds discards a run that the reader has alre
             JSON.stringify(branch.actions.filter(({ at }) => at <= until)) === actions,
         );
         expect(isKept).toBe(true);
-      }
-      for (const [index, { forkPoint }] of history.branches.entries()) {
-        expect(forkPoint?.branch ?? -1).toBeLessThan(index);
       }
     }),
   );

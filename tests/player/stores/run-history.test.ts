@@ -12,7 +12,7 @@ test('acting after rewinding starts a new run and keeps the earlier run in the h
   const { history, cursor } = simulation.$view.get();
   expect(cursor).toBe(powerOffAt + 2_001);
   expect(history.branches).toHaveLength(2);
-  expect(history.branches[1]?.forkPoint).toEqual({ branch: 0, at: powerOffAt + 2_000 });
+  expect(history.current).toBe(1);
   expect(displayedEventKinds(simulation)).toEqual(
     expect.arrayContaining(['node-powered-off', 'network-cut']),
   );

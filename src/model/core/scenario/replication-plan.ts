@@ -47,7 +47,6 @@ function kindOf({ server }: CopyDefinition, { quorum, parameters }: Scenario): R
 
 /** An Exchange storage group whose logs are shipped to a passive copy. */
 export interface ResolvedStorageGroup extends ScheduledTaskTarget {
-  readonly name: string;
   readonly database: ResolvedResource;
 }
 
@@ -75,9 +74,8 @@ export function buildReplicationConfig(
   { resources }: ResourceGroupConfig,
 ): ReplicationConfig {
   const { copies, nodes } = scenario;
-  const storageGroups = copies.map(({ id, name, database }) => ({
+  const storageGroups = copies.map(({ id, database }) => ({
     ...getOrThrow(parts, id),
-    name,
     database: getOrThrow(resources, database),
   }));
   return {

@@ -73,7 +73,7 @@ export function logNumbersAroundRateChanges(stream: LogStream): readonly LogNumb
 }
 
 /** Returns the timing of log copying. Copying stops before the first corrupt or missing log. */
-export function logCopyTimes({
+function logCopyTimes({
   group: { stream },
   damaged,
   parameters,

@@ -10,7 +10,7 @@ import {
 import type { Plan } from '../../core/scenario/plan.ts';
 import type { CopyStatus } from '../../core/scenario/types.ts';
 import type { World } from '../../subsystem.ts';
-import { logCopyTimes, replicationStateOf, logPositionOf } from './copy-progress.ts';
+import { replicationStateOf, logPositionOf } from './copy-progress.ts';
 import {
   hasLogQueues,
   isCopyMountable,
@@ -24,7 +24,6 @@ import {
 import { canReadActiveLogs, copyStatusOf } from './copy-status.ts';
 import {
   logStartTime,
-  logProcessingEndTime,
   currentLogAtTime,
   type LogNumber,
   type LogStreamSegment,
@@ -179,10 +178,8 @@ export function dataLossAfterLog(
   };
 }
 
-/** A log of the active copy and its replication state. */
+/** A log of the active copy. */
 export interface LogReport extends LogContent {
-  /** `open` means the current log, not yet copied. */
-  readonly copy: 'replayed' | 'inspected' | 'copying' | 'missing' | 'open' | 'no-passive-copy';
   /** True if the log is corrupt at its source, so it cannot be copied or replayed. */
   readonly isDamaged: boolean;
 }
@@ -205,37 +202,20 @@ export function logContentOf(
   return { log, redeliverable, messages, edits: fromThisLog.edits - fromNextLog.edits };
 }
 
-/** Reports on the newest logs of a storage group, ending with the current log or with `upTo`. */
-export function newestLogReports(
+/** Reports on the current log of a storage group, or on log `upTo` if that is older. */
+export function logReportOf(
   copyContext: PassiveCopyContext,
   at: Instant,
-  logCount: number,
   upTo: LogNumber = Number.POSITIVE_INFINITY,
-): readonly LogReport[] {
+): LogReport {
   const { plan, world } = copyContext;
   const replicationState = replicationStateOf(copyContext);
-  const { group, copy, kind } = replicationState;
-  const { open, inspected, replayed } = logPositionOf(replicationState, at);
+  const { group, kind } = replicationState;
+  const log = Math.min(logPositionOf(replicationState, at).open, upTo);
   const { messages: dumpsterMessages } = transportDumpsterContents(plan, world, kind, at);
-  const copyTimes = logCopyTimes(replicationState);
   const { damagedLogs } = databaseFilesOf(world, copyContext.copy.group.database);
-  const damaged = damagedLogs.map((damage) => currentLogAtTime(group.stream, damage.at));
-  // Copying of a log starts when the previous log is done.
-  const isBeingCopied = (log: LogNumber): boolean =>
-    log === inspected + 1 &&
-    logProcessingEndTime(copy.copying, copyTimes, log) - copyTimes.durationPerLog <= at;
-  const stateOf = (log: LogNumber): LogReport['copy'] => {
-    if (!isCopyMountable(copy)) return 'no-passive-copy';
-    if (log <= replayed) return 'replayed';
-    if (log <= inspected) return 'inspected';
-    if (log === open) return 'open';
-    return isBeingCopied(log) ? 'copying' : 'missing';
-  };
-  return Array.from({ length: logCount }, (_, index) => {
-    const log = Math.min(open, upTo) - logCount + 1 + index;
-    const content = logContentOf(copyContext, log, dumpsterMessages, at);
-    return { ...content, copy: stateOf(log), isDamaged: damaged.includes(log) };
-  });
+  const isDamaged = damagedLogs.some((damage) => currentLogAtTime(group.stream, damage.at) === log);
+  return { ...logContentOf(copyContext, log, dumpsterMessages, at), isDamaged };
 }
 
 /** The status of a passive copy at a given time. */

@@ -22,7 +22,7 @@ import {
   usePassiveLogsForRestore,
   recordStorageGroupBackup,
 } from './backup.ts';
-import { newestLogReports } from './data-loss.ts';
+import { logReportOf } from './data-loss.ts';
 import {
   performLogRoll,
   corruptCurrentLog,
@@ -206,8 +206,7 @@ const replicationActions = {
       causesFault: true,
       isAvailable: createCopyButtonPredicate(
         (copyContext) =>
-          isMounted(copyContext) &&
-          newestLogReports(copyContext, copyContext.context.at, 1)[0]?.isDamaged !== true,
+          isMounted(copyContext) && !logReportOf(copyContext, copyContext.context.at).isDamaged,
       ),
     },
     perform: passiveCopyActionHandler(corruptCurrentLog),

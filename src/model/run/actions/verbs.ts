@@ -186,7 +186,7 @@ export const VERBS = Object.keys(VERB_TRAITS) as readonly Verb[];
 
 export const isVerb = (word: string): word is Verb => Object.hasOwn(VERB_TRAITS, word);
 
-/** A parsed action, or a button with action text. The package accepts any string in both. */
+/** A parsed action, or a button with action text. */
 type HasVerb = { readonly verb: string } | { readonly action: string };
 
 /** Returns the verb of an action or button. Throws `ActionError` if the verb is unknown. */

@@ -9,7 +9,6 @@ import {
   type Instant,
   type Milliseconds,
 } from '#model';
-import { intervalValueAtTime, type Timeline } from '../timeline/timeline.ts';
 import { runCostAt } from './run-cost.ts';
 import { ownerOf, serviceOf } from './service-state.ts';
 import type { PhaseKey } from '../timeline/failover-phases.ts';
@@ -138,8 +137,4 @@ export function runMetricForDisplay(
     instant,
     text: formatRunMetric(name, run, isAtGivenTime ? measuredAt : run.execution.steadyAt),
   };
-}
-
-export function phaseAt(timeline: Timeline, at: Instant): PhaseKey {
-  return intervalValueAtTime(timeline.phases, at) ?? 'rest';
 }

@@ -65,7 +65,6 @@ export interface Timeline {
   readonly repairTimes: readonly Instant[];
   /** The narrated events. Each is displayed until the next one starts. */
   readonly captions: readonly NarratedEvent[];
-  readonly from: Instant;
   readonly to: Instant;
 }
 
@@ -169,7 +168,6 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
     service: service.end(to),
     owner: owners.end(to),
     nodes: Object.fromEntries(lanes.map(({ id, lane }) => [id, lane.end(to)])),
-    from: 0,
     to,
   };
 }

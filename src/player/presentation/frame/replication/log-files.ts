@@ -2,7 +2,7 @@
 import {
   getPassiveCopy,
   logPositionOf,
-  newestLogReports,
+  logReportOf,
   replicationStateOf,
   worldAt,
   type DivergedLogs,
@@ -29,14 +29,13 @@ export function logFileOf(
   at: Instant,
 ): LogFileView {
   const { loggedChanges } = replicationStateOf(context).group;
-  const [report] = newestLogReports(context, at, 1, log);
-  const { redeliverable, messages, edits } = report ?? stackOf(log, 1, state);
+  const { redeliverable, messages, edits, isDamaged } = logReportOf(context, at, log);
   return {
     log,
     redeliverable,
     messages,
     edits,
-    state: report?.isDamaged ? 'damaged' : state,
+    state: isDamaged ? 'damaged' : state,
     ...(state === 'current' && { isOpen: true }),
     ...(state === 'safe' && { isCopied: true }),
     count: 1,
