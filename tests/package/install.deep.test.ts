@@ -20,7 +20,9 @@ const nodeFolder = join(scratch, 'node');
 /** The environment of a user: that Node, and neither the project's tools nor npm's variables. */
 const env = {
   ...Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(?:npm_|INIT_CWD|NODE_|VITEST)/.test(name)),
+    Object.entries(process.env).filter(
+      ([name]) => !/^(?:npm_|INIT_CWD|NODE_(?:ENV|OPTIONS|PATH)|VITEST)/.test(name),
+    ),
   ),
   PATH: [join(nodeFolder, 'bin'), ...(process.env['PATH'] ?? '').split(delimiter)]
     .filter((folder) => !folder.includes('node_modules'))
