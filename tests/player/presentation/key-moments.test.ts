@@ -108,16 +108,18 @@ describe('the span', () => {
   test('the set-up appears when the diagram shows its result', () => {
     const run = runOf('ag-two-replicas', 'fail-twice');
     const [setUp] = momentsOf(run);
-    expect(setUp?.headline).toBe('Set-up: SQL Server crashes on SQL1; SQL2 takes over');
+    expect(setUp?.headline.match(/SQL\d/g)).toEqual(['SQL1', 'SQL1']);
     expect(ownerOf(run.plan, run.worldAt(setUp?.at ?? 0))).toBe('SQL2');
   });
 
-  test('a set-up does not credit a node whose database is still dismounted', () => {
-    const run = runOf('ccr-dial', 'power-comes-back');
-    const from = run.firstActionAt ?? 0;
-    const [setUp] = momentsOf(run, from, from + 600_000);
-    expect(ownerOf(run.plan, run.worldAt(from + 600_000))).toBe('NODE2');
-    expect(setUp?.headline.match(/NODE\d/g)).toEqual(['NODE1']);
+  test.each([
+    [['0s power-off NODE1'], /^Set-up: NODE1 loses power$/],
+    [['0s power-off NODE1', '2m power-off NODE2'], /^\D+NODE1\D+NODE2\D+$/],
+    [['0s hang NODE1', '1m wake NODE1', '2m hang NODE1'], /NODE1\D+2 more actions$/],
+  ])('the set-up %j names or counts every action, and no result', (actions, headline) => {
+    const run = runOf('three-nodes', ...actions, '5m cut private');
+    const [setUp] = momentsOf(run, undefined, run.timeline.actionTimes.at(-1));
+    expect(setUp?.headline).toMatch(headline);
   });
 
   test.each([

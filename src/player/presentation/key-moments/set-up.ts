@@ -1,5 +1,11 @@
 // The set-up is the part of a scripted run that only prepares the failure that the run is about.
-import { describeCount, type Instant, type Milliseconds } from '#model';
+import {
+  describeCount,
+  type Instant,
+  type Milliseconds,
+  type Plan,
+  type SimulationEvent,
+} from '#model';
 import type { NarratedRun } from '../narration/narrated-run.ts';
 import { describeInThirdPerson } from '../narration/third-person.ts';
 import { intervalValueAtTime } from '../timeline/timeline.ts';
@@ -7,6 +13,8 @@ import { fitsInHeadline, hasOutageAfter, isAction, type Candidate } from './cand
 
 /** Actions that follow each other more closely than this belong to one incident. */
 const MIN_PAUSE_AFTER_SET_UP: Milliseconds = 60_000;
+/** Enough for the label and two actions, such as a fault and its repair. */
+const MAX_WORDS = 12;
 
 /** Returns the time of the last action, other than a repair, that takes a working service down. */
 export function endOfSetUp(
@@ -24,40 +32,31 @@ export function endOfSetUp(
     )?.event.at;
 }
 
-/** Says where the service went between two times, if it moved and has returned there. */
-function describeMove(
-  { plan, timeline, execution }: NarratedRun,
-  from: Instant,
-  to: Instant,
-): string | undefined {
-  if (intervalValueAtTime(timeline.service, to) === 'down') return undefined;
-  const [before, after = ''] = [from - 1, to].map((at) => intervalValueAtTime(timeline.owner, at));
-  if (plan.quorum)
-    return after !== before && plan.nodes.includes(after) ? `${after} takes over` : undefined;
-  return execution.occurrences.some(
-    ({ kind, at }) => kind === 'copy-activated' && at >= from && at <= to,
-  )
-    ? 'the copy is activated'
-    : undefined;
+/**
+ * True if a kind of action returns after another, as in off, on and off again. A list has one clause
+ * for each kind, so it would give these actions in the wrong order.
+ */
+function isInterleaved(actions: readonly SimulationEvent[]): boolean {
+  const kinds = actions
+    .map(({ kind }) => kind)
+    .filter((kind, index, all) => kind !== all[index - 1]);
+  return new Set(kinds).size < kinds.length;
 }
 
-/** Returns the most informative summary that fits in a headline, for a set-up that ends at `end`. */
-export function describeSetUp(run: NarratedRun, setUp: readonly Candidate[], end: Instant): string {
-  const actions = setUp.filter(isAction);
-  const [first] = actions;
-  const describe = (some: readonly Candidate[]): string =>
-    describeInThirdPerson(
-      run.plan,
-      some.flatMap(({ events }) => events),
-    );
-  const move = first?.headline.tone === 'failed' && describeMove(run, first.event.at, end);
+/** Lists the actions of a set-up, and counts those that do not fit in a headline. */
+export function describeSetUp(plan: Plan, setUp: readonly Candidate[]): string {
+  const groups = setUp.filter(isAction).map(({ events }) => events);
+  const actions = groups.flat();
+  const [first = []] = groups;
+  const others = describeCount(actions.length - first.length, 'more action');
   const summaries = [
-    ...(move ? [`${describe([first])}; ${move}`] : []),
-    describe(actions),
-    describe(actions.filter((action) => action === first || action === actions.at(-1))),
+    ...(isInterleaved(actions) ? [] : [describeInThirdPerson(plan, actions)]),
+    `${describeInThirdPerson(plan, first)}, then ${others}`,
   ];
   return (
-    summaries.map((summary) => `Set-up: ${summary}`).find(fitsInHeadline) ??
+    summaries
+      .map((summary) => `Set-up: ${summary}`)
+      .find((text) => fitsInHeadline(text, MAX_WORDS)) ??
     `Set-up: ${describeCount(actions.length, 'earlier action')}`
   );
 }

@@ -22,6 +22,8 @@ export const kindsOf = (run: NarratedRun, moments: readonly KeyMoment[] = moment
 
 export function expectShortHeadline(headline: string): void {
   expectWellFormedText(headline);
-  expect(headline.split(' ').length, headline).toBeLessThanOrEqual(10);
+  expect(headline.split(' ').length, headline).toBeLessThanOrEqual(
+    headline.startsWith('Set-up:') ? 12 : 10,
+  );
   expect(headline).not.toMatch(/\byou\b|\.$|SCSI|System Attendant/i);
 }
