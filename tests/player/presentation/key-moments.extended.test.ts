@@ -1,4 +1,4 @@
-// Checks the limits of key moments in every scripted run, and in random ones.
+// Checks key moments and timeline steps in every scripted run, and in random ones.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { actionsOfScriptedRun } from '#model';
@@ -8,7 +8,19 @@ import { actionLists, everyAction } from '../../model/support/random-runs.ts';
 import { menuActionsAt } from './support/frames.ts';
 import { expectShortHeadline, kindsOf, momentsOf, runOf } from './support/key-moments.ts';
 
+const STEPS_OF_A_WORKING_SERVICE = new Set(['people', 'apart', 'catching-up', 'replica-behind']);
+
+function expectNoStaleStep({ timeline: { steps, service } }: NarratedRun): void {
+  for (const { from: at } of service.filter(({ value }) => value === 'down')) {
+    const staleSteps = steps.filter(
+      ({ key, from, to }) => STEPS_OF_A_WORKING_SERVICE.has(key) && from < at && at < to,
+    );
+    expect(staleSteps).toEqual([]);
+  }
+}
+
 function expectWithinLimits(run: NarratedRun): void {
+  expectNoStaleStep(run);
   const moments = momentsOf(run);
   expect(moments.length).toBeLessThanOrEqual(5);
   expect(moments.length > 0).toBe(run.timeline.actionTimes.length > 0);

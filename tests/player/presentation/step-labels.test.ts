@@ -120,6 +120,12 @@ test('the quiet time before a second fault is not counted as detecting that faul
   expect(detection?.from).toBe(run.execution.run.actions[1]?.at);
 });
 
+test.each(['50s', '5m'])('a second outage at %s starts its own step, however short', (time) => {
+  const run = runOf('scc-two-nodes', ['0s power-off NODE1', `${time} fail array`]);
+  const failedAt = run.timeline.actionTimes.at(-1);
+  expect(run.timeline.steps.find(({ from }) => from === failedAt)?.key).toBe('unnoticed');
+});
+
 test('the time between two faults is called waiting only if the service is down', () => {
   const labelAfter = (...faults: readonly string[]): string => {
     const run = runOf('dag', [...faults, '5m power-off MBX1']);

@@ -176,11 +176,13 @@ function splitAtActions(
 
 /**
  * Merges raw intervals into timeline steps that are worth narrating. An undetected fault is merged
- * with the missed heartbeats that follow it, and a very short step with the previous step.
+ * with the missed heartbeats that follow it, and a very short step with the previous step, unless
+ * it starts an outage.
  */
 export function mergeIntervalsIntoSteps(
   rawSteps: readonly TimelineStep[],
   actionTimes: readonly Instant[],
+  outageStarts: readonly Instant[],
 ): readonly TimelineStep[] {
   const intervals = rawSteps.flatMap((interval) => splitAtActions(actionTimes, interval));
   const steps: TimelineStep[] = [];
@@ -190,7 +192,8 @@ export function mergeIntervalsIntoSteps(
     else steps.push(step);
   };
   for (const [index, { key, from, to }] of intervals.entries()) {
-    const last = steps.at(-1);
+    const previous = steps.at(-1);
+    const last = previous?.key === 'rest' || outageStarts.includes(from) ? undefined : previous;
     const isLast = index === intervals.length - 1;
     const isIdleOrUnnoticed = key === 'idle' || key === 'unnoticed';
     const isBeforeSilence = intervals[index + 1]?.key === 'silence';
@@ -200,14 +203,14 @@ export function mergeIntervalsIntoSteps(
     const isBriefPause =
       key === 'idle' && last?.key === 'catching-up' && to - from <= MAX_UNNOTICED_DURATION;
     // The moment between a fault and the first missed heartbeat is part of failure detection.
-    const startsOutage =
+    const startsDetection =
       isShort && actionTimes.includes(from) && (isBeforeSilence || key === 'silence');
-    if (startsOutage && last && last.key !== 'rest') {
+    if (startsDetection && previous && previous.key !== 'rest') {
       add({ key: 'silence', from, to });
     } else if (key === 'silence' && last?.key === 'unnoticed') {
       steps.pop();
       add({ key, from: last.from, to });
-    } else if ((isShort || isBriefPause) && last && last.key !== 'rest' && !isLast) {
+    } else if ((isShort || isBriefPause) && last && !isLast) {
       add({ key: last.key, from, to });
     } else if (isIdleOrUnnoticed && !isLast) {
       const precedesAction = key === 'idle' && actionTimes.includes(to);

@@ -158,14 +158,16 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
   });
   const actionTimes = events.filter(isCausedByAction).map(({ at }) => at);
   const intervals = stepKinds.end(to).map(({ value, ...when }) => ({ key: value, ...when }));
-  const steps = mergeIntervalsIntoSteps(intervals, actionTimes);
+  const serviceIntervals = service.end(to);
+  const outageStarts = findOutages(serviceIntervals).map(({ from }) => from);
+  const steps = mergeIntervalsIntoSteps(intervals, actionTimes, outageStarts);
   return {
     steps,
     actionTimes,
     repairTimes: repairTimesOf(execution),
     captions: narratedEventsOf(execution, steps),
     phases: phases.end(to),
-    service: service.end(to),
+    service: serviceIntervals,
     owner: owners.end(to),
     nodes: Object.fromEntries(lanes.map(({ id, lane }) => [id, lane.end(to)])),
     to,
