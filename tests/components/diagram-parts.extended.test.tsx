@@ -62,6 +62,20 @@ test.each([
   expect(server?.textContent).toMatch(/quorum|array/i);
 });
 
+test.each([
+  [[], '0s', ['SQL1']],
+  [['0s crash SQL1.sql'], '0s', []],
+  [['0s hang-service SQL1.sql'], '1s', []],
+  [['0s hang-check SQL1.sql'], '1s', []],
+  [['0s crash SQL1.sql'], '1m', ['SQL2']],
+  [['0s crash SQL1.sql', '10m start-service SQL1.sql', '2h crash SQL2.sql'], '150m', []],
+])('after %j, at %s, the working primary replicas are %j', (actions, time, primaries) => {
+  const diagram = draw(frameOf('ag-two-replicas', time, ...actions));
+  const owners = [...diagram.querySelectorAll<HTMLElement>('[data-owns="true"]')];
+  expect(owners.map(({ dataset }) => dataset['server'])).toEqual(primaries);
+  expect(diagram.querySelectorAll('.name-tag[data-held="true"]')).toHaveLength(primaries.length);
+});
+
 test('a former SCR source shows its failure only on the disk that failed', () => {
   const frame = frameOf('scr', '2h', '0s fail E', '1m activate-copy SG1');
   expect(frame.nodes[0]?.blocked).not.toBeNull();
