@@ -1,13 +1,12 @@
 import type { SimulationStore } from '#stores';
 import { adoptStyles } from '../../shared/styles/adopt-styles.ts';
-import { isSingleColumn } from '../../article/index.ts';
 import { hasChangedParameters } from '../player/current-run-queries.ts';
 import { showSimulationState } from './show-simulation-state.ts';
 import styles from './editable-parameters.css?inline';
 
 type EditableParameterName = Parameters<SimulationStore['changeParameter']>[0];
 
-/** A player that poses a quiz grows when its run starts, and Safari has no scroll anchoring. */
+/** A change can add notes to the text above a control, or make the player there grow. */
 function keepInPlace(control: Element): void {
   const { top } = control.getBoundingClientRect();
   requestAnimationFrame(() => window.scrollBy(0, control.getBoundingClientRect().top - top));
@@ -28,7 +27,7 @@ function createParameterSelect(
     select.append(Object.assign(document.createElement('option'), { value, textContent: text }));
   }
   select.addEventListener('change', () => {
-    if (isSingleColumn()) keepInPlace(select);
+    keepInPlace(select);
     setParameter(link.dataset['editableParameter'] as EditableParameterName, Number(select.value));
   });
   return select;
@@ -92,6 +91,7 @@ export function connectEditableParameters(
     });
     const undo = createUndoButton(() => {
       select.focus({ preventScroll: true });
+      keepInPlace(select);
       setParameter(name, plan.scenario.parameters[name]);
     });
     const wrapper = document.createElement('span');

@@ -1,12 +1,14 @@
-import { actionsOfScriptedRun, describeDuration, type Plan } from '#model';
+import { actionsOfScriptedRun, describeDuration, type Plan, type TimedAction } from '#model';
 import {
   encodedRunOf,
+  haveSameKindOfOutcome,
   runMetricForDisplay,
   isPointInTimeMetric,
   narrateRun,
   parseShareLink,
   buildWaterfallChartBars,
   withUnitsSpelledOut,
+  type NarratedRun,
   type RunMetricName,
 } from '#presentation';
 import type { SimulationStore } from '#stores';
@@ -25,8 +27,32 @@ function showValue(element: Element, original: string, value: string): void {
 const metricNameOf = ({ dataset }: HTMLElement): RunMetricName =>
   (dataset['reading'] ?? dataset['value']) as RunMetricName;
 
+/** Adds or removes the note that a block of text still describes the original parameters. */
+function markOutdated(block: Element | null, isOutdated: boolean): void {
+  const shownNote = block?.querySelector(':scope > .outdated-note');
+  if (!isOutdated) shownNote?.remove();
+  if (!isOutdated || shownNote) return;
+  const note = document.createElement('span');
+  note.className = 'outdated-note';
+  note.textContent = ' These results are for the original setting, not yours.';
+  block?.append(note);
+}
+
+/** Returns a run with the reader's parameters, or null if the author's explanation would not fit it. */
+function repeatRun(
+  plan: Plan,
+  originalPlan: Plan,
+  actions: readonly TimedAction[],
+): NarratedRun | null {
+  const run = narrateRun({ plan, actions });
+  return plan === originalPlan ||
+    haveSameKindOfOutcome(run, narrateRun({ plan: originalPlan, actions }))
+    ? run
+    : null;
+}
+
 /** Returns a function that recalculates a `<Reading>` for its own run, with a plan's parameters. */
-function readingUpdater(element: HTMLElement): (plan: Plan) => void {
+function readingUpdater(element: HTMLElement, originalPlan: Plan): (plan: Plan) => void {
   const original = element.textContent;
   const { run: id, after } = element.dataset;
   return (plan) => {
@@ -34,10 +60,11 @@ function readingUpdater(element: HTMLElement): (plan: Plan) => void {
       (scriptedRun) => id === undefined || scriptedRun.id === id,
     );
     if (!scripted) return;
-    const narratedRun = narrateRun({ plan, actions: actionsOfScriptedRun(plan, scripted) });
+    const run = repeatRun(plan, originalPlan, actionsOfScriptedRun(plan, scripted));
     const delay = after === undefined ? undefined : Number(after);
-    const { text } = runMetricForDisplay(metricNameOf(element), narratedRun, delay);
-    showValue(element, original, withUnitsSpelledOut(text));
+    const result = run && runMetricForDisplay(metricNameOf(element), run, delay);
+    showValue(element, original, result ? withUnitsSpelledOut(result.text) : original.trim());
+    element.toggleAttribute('data-outdated', !run);
   };
 }
 
@@ -49,11 +76,12 @@ function waterfallUpdater(chart: HTMLElement, originalPlan: Plan): (plan: Plan) 
   return (plan) => {
     const { actions } = parseShareLink(plan, encodedRunOf(link));
     if (!actions) return;
-    const phases = buildWaterfallChartBars(narrateRun({ plan, actions }));
+    const run = repeatRun(plan, originalPlan, actions);
+    const phases = run ? buildWaterfallChartBars(run) : [];
     // The descriptions fit only a run with the same number of phases.
     const isMatching = phases.length === durationLabels.length;
     chart.toggleAttribute('data-changed', plan !== originalPlan);
-    chart.toggleAttribute('data-outdated', !isMatching);
+    markOutdated(chart.querySelector(':scope > :last-child > div'), !isMatching);
     const shownPhases = isMatching
       ? phases
       : buildWaterfallChartBars(narrateRun({ plan: originalPlan, actions }));
@@ -84,7 +112,8 @@ export function syncInlineValuesWithSimulation(
     ...document.querySelectorAll<HTMLElement>(
       `:is([data-reading], .reading-fixed)${simulationSelector}`,
     ),
-  ].map((element) => ({ element, update: readingUpdater(element) }));
+  ].map((element) => ({ element, update: readingUpdater(element, simulation.plan) }));
+  const blocks = new Set(readings.map(({ element }) => element.closest('p, li, td, figcaption')));
   const chartUpdaters = [...document.querySelectorAll<HTMLElement>('.waterfall')]
     .filter((chart) => chart.firstElementChild?.matches(simulationSelector))
     .map((chart) => waterfallUpdater(chart, simulation.plan));
@@ -101,11 +130,13 @@ export function syncInlineValuesWithSimulation(
         const value = simulation.formatMetric(metricNameOf(element));
         showValue(element, value, value);
         dataset['live'] = 'true';
+        delete dataset['outdated'];
       } else if (isNewPlan || dataset['live']) {
         update(plan);
         delete dataset['live'];
       }
     }
+    for (const block of blocks) markOutdated(block, !!block?.querySelector('[data-outdated]'));
   };
   const unsubscribe = simulation.$view.subscribe(({ narratedRun }) =>
     show(narratedRun.plan, firstUserActionOf(simulation)),

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { downtimeShownIn, HEARTBEAT_SECONDS, secondsIn } from '../../support/durations.ts';
-import { openPlayer } from '../../support/player.ts';
+import { openPlayer, PlayerDriver } from '../../support/player.ts';
 import { centre } from '../../support/sheet.ts';
 import { expect, test } from '../../support/test.ts';
 import { WITH_PANEL } from '../../support/windows.ts';
@@ -59,6 +59,30 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
     await player.button('Undo change').press('Enter');
     await expect(parameter).toHaveValue('6');
     await expect(outage).toHaveText(originalOutage);
+  });
+
+for (const deviceTag of ['@desktop', '@phone'])
+  test(`A setting that prevents the failover leaves the text's values, and says so ${deviceTag}`, async ({
+    page,
+  }) => {
+    await page.goto('articles/votes/');
+    await new PlayerDriver(page, 'three-nodes').ready();
+    const outage = page.locator('[data-value="outage"][data-run="stands-still"]');
+    const note = page.locator('p', { has: outage }).locator('.outdated-note');
+    const original = (await outage.textContent()) ?? '';
+    const parameter = page.getByTitle('Select a different value');
+    const top = await centre(parameter);
+
+    await parameter.selectOption('10');
+    await expect(note).toBeVisible();
+    await expect(note).toMatchAriaSnapshot('- text: /original setting/');
+    await expect(outage).toHaveText(original);
+    await expect.poll(async () => (await parameter.boundingBox())?.y).toBeCloseTo(top, -1);
+
+    // With a lower threshold, another node takes over sooner, which the text still explains.
+    await parameter.selectOption('3');
+    await expect(page.locator('.outdated-note')).toHaveCount(0);
+    await expect(page.locator('[data-value="owner"][data-run="stands-still"]')).toContainText('→');
   });
 
 for (const overflowAnchor of ['auto', 'none'])
