@@ -114,10 +114,10 @@ describe('the span', () => {
 
   test.each([
     [['0s power-off NODE1'], /^Set-up: NODE1 loses power$/],
-    [['0s power-off NODE1', '2m power-off NODE2'], /^\D+NODE1\D+NODE2\D+$/],
-    [['0s hang NODE1', '1m wake NODE1', '2m hang NODE1'], /NODE1\D+2 more actions$/],
+    [['0s power-off NODE1', '2m power-off NODE2'], /^Set-up: NODE1 and NODE2 lose power$/],
+    [['0s power-off NODE1', '1m power-on NODE1', '4m power-off NODE1'], /NODE1\D+2 more actions$/],
   ])('the set-up %j names or counts every action, and no result', (actions, headline) => {
-    const run = runOf('three-nodes', ...actions, '5m cut private');
+    const run = runOf('three-nodes', ...actions, '5m power-on NODE1');
     const [setUp] = momentsOf(run, undefined, run.timeline.actionTimes.at(-1));
     expect(setUp?.headline).toMatch(headline);
   });
