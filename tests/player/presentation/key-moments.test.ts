@@ -117,7 +117,7 @@ describe('the span', () => {
     [['0s power-off NODE1', '2m power-off NODE2'], /^Set-up: NODE1 and NODE2 lose power$/],
     [['0s power-off NODE1', '1m power-on NODE1', '4m power-off NODE1'], /NODE1\D+2 more actions$/],
   ])('the set-up %j names or counts every action, and no result', (actions, headline) => {
-    const run = runOf('three-nodes', ...actions, '5m power-on NODE1');
+    const run = runOf('two-sites', ...actions, '5m power-on NODE1');
     const [setUp] = momentsOf(run, undefined, run.timeline.actionTimes.at(-1));
     expect(setUp?.headline).toMatch(headline);
   });
