@@ -9,7 +9,8 @@ export interface ReadFileWorkerRequest {
 export type ReadFileWorkerResponse = LogFileResult | { readonly bytesRead: number };
 
 const PROGRESS_STEPS = 100;
-const CHUNK_BYTES = 32_768;
+/** Each read has a fixed cost, so smaller chunks make a large file slow. */
+const CHUNK_BYTES = 1_000_000;
 
 async function* readChunks(file: File): AsyncGenerator<Uint8Array> {
   for (let start = 0; start < file.size; start += CHUNK_BYTES)
