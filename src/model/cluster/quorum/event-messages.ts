@@ -73,7 +73,7 @@ interface QuorumEvents {
   'quorum-reserve-refused': {
     node: string;
     disk: string;
-    /** `outdated` means that the share has a newer sequence number than the node. */
+    /** `outdated` means that the cluster kept running without the node. */
     reason: 'held' | 'unreachable' | 'too-late' | 'failed' | 'outdated';
     holder: string | null;
   };
@@ -263,8 +263,12 @@ function refusalReason(
     return `The disk did not come online within ${describeDuration(plan.scenario.parameters.arbitrationTimeMax)}, which is the time limit set by QuorumArbitrationTimeMax.`;
   if (reason === 'failed')
     return `After marking the witness as failed, the cluster waits ${describeDuration(plan.scenario.parameters.witnessRetryPeriod)} before it tries to reconnect, even if the ${remoteWitnessTypeOf(plan.scenario).storeName} becomes available sooner.`;
-  if (reason === 'outdated')
-    return `The cluster kept running without ${node}, so the cluster configuration on ${node} is out of date. The node detects this from the higher configuration sequence number on the witness. The cluster log records error 5925.`;
+  if (reason === 'outdated') {
+    const outdated = `The cluster kept running without ${node}, so the cluster configuration on ${node} is out of date.`;
+    return isWindows2008OrLater(plan.scenario.profile)
+      ? `${outdated} The node detects this from the higher configuration sequence number on the witness. The cluster log records error 5925.`
+      : outdated;
+  }
   if (reason === 'unreachable')
     return `Without ${isShare(plan, disk) ? 'the witness’s vote' : 'this disk'}, ${node} does not have quorum, so its cluster service must stop.`;
   return why;
