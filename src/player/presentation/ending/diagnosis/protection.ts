@@ -5,7 +5,7 @@ import { activeNodesOf } from '../../outcome/service-state.ts';
 import { initialSituationOf, outageAfter, type Situation } from '../../recovery/trial.ts';
 import type { Statement } from '../statement.ts';
 import type { DiagnosisContext } from './context.ts';
-import { takeoverBlockerIn } from './takeover-blocker.ts';
+import { takeoverBlockerIn, type TakeoverBlocker } from './takeover-blocker.ts';
 
 /** A way in which a server can fail. */
 interface Failure {
@@ -59,24 +59,36 @@ function failuresToTry({
   ];
 }
 
+interface Prediction {
+  readonly isDegraded: boolean;
+  readonly blocker: TakeoverBlocker | undefined;
+}
+
+/** Returns the result of an action and the reason for it, unless the service survives the action. */
+function predict(situation: Situation, action: string): Prediction | undefined {
+  const outage = outageAfter(situation, action);
+  if (!outage) return undefined;
+  const reason = membersOf(situation).length > 1 ? takeoverBlockerIn(outage) : undefined;
+  return {
+    isDegraded: outage.world.service.value === 'degraded',
+    // With a quorum disk, a node can also lose quorum because it cannot reach that disk.
+    blocker: reason === 'no-quorum' && situation.plan.quorum?.disk ? undefined : reason,
+  };
+}
+
 /** Finds a server failure that the cluster would not survive. */
 export function riskOfServerFailure(state: DiagnosisContext): Statement | undefined {
   const { situation } = state;
-  const { quorum } = situation.plan;
-  if (!quorum) return undefined;
+  if (!situation.plan.quorum) return undefined;
   const members = membersOf(situation).map(({ id }) => id);
   for (const [failure, node] of failuresToTry(state)) {
-    const outage = outageAfter(situation, actionOf(failure, node));
-    if (!outage) continue;
-    const isDegraded = outage.world.service.value === 'degraded';
-    const reason = members.length > 1 ? takeoverBlockerIn(outage) : undefined;
-    // With a quorum disk, a node can also lose quorum because it cannot reach that disk.
-    const blocker = reason === 'no-quorum' && quorum.disk ? undefined : reason;
-    // With no vote to spare, a passive node matters as much as the active one.
-    const isNeeded = (id: string): boolean =>
-      id === node || outageAfter(situation, actionOf(failure, id)) !== null;
-    const parts = blocker === 'no-quorum' ? members.filter(isNeeded) : [node];
-    return { id: 'next-failure', verb: failure.verb, parts, isDegraded, blocker };
+    const prediction = predict(situation, actionOf(failure, node));
+    if (!prediction) continue;
+    // With no vote to spare, a passive voter matters as much as the active node.
+    const isNeededVoter = (id: string): boolean =>
+      id === node || predict(situation, actionOf(failure, id))?.blocker === 'no-quorum';
+    const parts = prediction.blocker === 'no-quorum' ? members.filter(isNeededVoter) : [node];
+    return { id: 'next-failure', verb: failure.verb, parts, ...prediction };
   }
   return undefined;
 }
