@@ -1,7 +1,15 @@
 // The reason why the service is down.
-import { cableId, databaseCopiesOf, getOrThrow, isCausedByAction, isMounted, verbOf } from '#model';
+import {
+  cableId,
+  databaseCopiesOf,
+  getOrThrow,
+  isCausedByAction,
+  isMounted,
+  isWindows2008OrLater,
+  verbOf,
+} from '#model';
 import { hostNodeOf } from '../../outcome/service-state.ts';
-import { isPartial, type Fault } from '../../recovery/faults.ts';
+import { faultsIn, isPartial, type Fault } from '../../recovery/faults.ts';
 import { faultsRepairedBy, type Recovery } from '../../recovery/recovery-actions.ts';
 import { isPoweredOff } from '../../recovery/sites.ts';
 import {
@@ -10,9 +18,10 @@ import {
   isActiveStorage,
   isNeededStorage,
 } from '../../recovery/storage-roles.ts';
-import type { Situation } from '../../recovery/trial.ts';
+import { situationAt, type Situation } from '../../recovery/trial.ts';
 import type { Statement } from '../statement.ts';
 import { faultsBehind } from './cause.ts';
+import type { DiagnosisContext } from './context.ts';
 import { isProcessFault, lastOf } from './events.ts';
 import { stateFault, withPeers } from './other-faults.ts';
 import { membersOf } from './protection.ts';
@@ -37,14 +46,19 @@ const areAllOff = ({ world }: Situation): boolean =>
 
 /**
  * Picks the fault for the headline. Unavailable data comes first, even if the service was already
- * down, and then the lack of any running server. Otherwise, it is the outage's latest recorded cause that still stands in the recovery's way.
+ * down, unless the service had survived that fault. Next comes the lack of any running server.
+ * Otherwise, it is the outage's latest recorded cause that still stands in the recovery's way.
  */
 export function obstacleOf(
-  situation: Situation,
-  faults: readonly Fault[],
+  { execution, situation, faults, actions }: DiagnosisContext,
   recovery: Recovery | null,
 ): Fault | undefined {
-  const causes = faultsBehind(situation, faults, lastOf(situation.events, 'service-lost'));
+  const outage = lastOf(situation.events, 'service-lost');
+  const causes = faultsBehind(situation, faults, outage);
+  const trigger = actions.findLast(({ at }) => at <= (outage?.at ?? 0));
+  const survived = trigger ? faultsIn(situationAt(execution, trigger.at - 1)) : [];
+  const isNew = (fault: Fault): boolean =>
+    !survived.some(({ part, kind }) => part === fault.part && kind === fault.kind);
   const host = hostNodeOf(situation.plan, situation.world);
   const repaired = faultsRepairedBy(recovery, faults);
   const startsWithRepair = recovery && repaired[0]?.repair?.action === recovery.actions[0].action;
@@ -52,7 +66,7 @@ export function obstacleOf(
   const isBlocking = (fault: Fault): boolean =>
     fault.kind === 'offline' ? fault === repaired[0] : repaired.includes(fault);
   return (
-    faults.find((fault) => isDataUnavailable(situation, fault)) ??
+    faults.find((fault) => isDataUnavailable(situation, fault) && isNew(fault)) ??
     faults.find((fault) => isPoweredOff(fault) && areAllOff(situation)) ??
     causes.findLast((fault) => !startsWithRepair || isBlocking(fault)) ??
     repaired[0] ??
@@ -191,7 +205,7 @@ function explainUnreachableHost(
     return causedBy({ id: 'unreachable', node }, causes);
   return {
     ...causedBy({ id: 'unreachable-owner', node, parts }, causes),
-    caveat: { id: 'assumed-arbitration' },
+    ...(!isWindows2008OrLater(plan.scenario.profile) && { caveat: { id: 'assumed-arbitration' } }),
   };
 }
 
@@ -218,7 +232,11 @@ export function explainOutage(
   const { kind, part } = fault;
   const partKind = getOrThrow(plan.parts, part).kind;
   if (partKind === 'path' && isActiveStorage(situation, part)) return because({ id: 'path' });
-  if (kind === 'server' && plan.quorum) return because({ id: 'no-takeover' });
+  if (kind === 'server' && plan.quorum)
+    return causedBy(
+      { id: 'no-takeover', fault },
+      withPeers(fault, faults).filter((peer) => peer !== fault),
+    );
   const isClientNetwork = plan.scenario.networks.some(
     ({ id, role }) =>
       role !== 'internal' && (id === part || (!plan.quorum && part.endsWith(`.${id}`))),
