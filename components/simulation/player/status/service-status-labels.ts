@@ -21,7 +21,7 @@ export function serviceStatusOf(frame: Frame): Status {
   if (databases)
     return { tone: databases.tone, headline: databases.status[0], detail: databases.status[1] };
   if (frame.isSplit && (service === 'online' || service === 'degraded'))
-    return { tone: 'failed', headline: 'Split-brain: two active partitions' };
+    return { tone: 'failed', headline: 'Two clusters are running' };
   const { tone, label } = SERVICE_STATUS_LABELS[displayedService];
   return { tone, headline: `${clients.count > 0 ? 'Mail' : clusteredServer.name} is ${label}` };
 }

@@ -3,7 +3,7 @@ import { isCausedByAction } from '#model';
 import { namesOfComponent } from '../../attention/event-names.ts';
 import { layersOfEvent, layersOfPart } from '../../attention/layers.ts';
 import { deletedMailboxesOf } from '../../outcome/data-at-risk.ts';
-import { isSplitBrain } from '../../outcome/service-state.ts';
+import { hasSeparateClusters } from '../../outcome/service-state.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import { statements, type Diagnosis, type Statement, type Step } from '../statement.ts';
 import { adviceOn } from './advice.ts';
@@ -84,7 +84,7 @@ export function diagnoseOnline(present: DiagnosisContext): Diagnosis {
   const pending = repair?.fault ?? faults[0];
   const verdict = verdictOf(present, pending);
   const { state, result, causes = [], topic, named = [], loss } = verdict;
-  const gaps = isSplitBrain(situation.world) ? [] : risksOf(present);
+  const gaps = hasSeparateClusters(situation.world) ? [] : risksOf(present);
   // Without a gap in the protection, the risk is the next fault, unless the verdict has stated it.
   const reminder = gaps.length === 0 && topic !== 'fault' ? pending : undefined;
   const risks = reminder

@@ -1,13 +1,14 @@
 // How an ending opens while the service is online: the result, and then the cause before its effect.
 import { passiveCopyReportOf, verbOf } from '#model';
 import { hasSecondCopy } from '../../outcome/data-at-risk.ts';
-import { isSplitBrain } from '../../outcome/service-state.ts';
+import { hasSeparateClusters, isSplitBrain } from '../../outcome/service-state.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import type { Situation } from '../../recovery/trial.ts';
 import { statements, type Diagnosis, type Statement } from '../statement.ts';
 import { actionThatLostMailbox, deletionIn, lossInOutage } from './data.ts';
 import { hasRestoration, lastOf } from './events.ts';
 import { countGroups, stateFault } from './other-faults.ts';
+import { membersOf } from './protection.ts';
 import { earlierOutageOf, restorationOf } from './restoration.ts';
 import type { DiagnosisContext } from './context.ts';
 import { absorptionOf, changeOf, completionOf, latentEffectOf } from './survival.ts';
@@ -91,12 +92,21 @@ function repairVerdict(present: DiagnosisContext, pending: Fault | undefined): E
   };
 }
 
+function separateClustersVerdict(situation: Situation): EndingVerdict {
+  if (isSplitBrain(situation.world)) return { state: 'damaged', result: [{ id: 'split-brain' }] };
+  const state = hasRestoration(situation.events) ? 'restored' : 'tolerated';
+  const parts = membersOf(situation).flatMap(({ id, mayMount }) => (mayMount.value ? [] : id));
+  return parts.length > 0
+    ? { state, result: [{ id: 'kept-dismounted', parts }], causes: [{ id: 'two-clusters' }] }
+    : { state, result: [{ id: 'two-clusters' }] };
+}
+
 /** `pending` is the fault to repair next. */
 export function verdictOf(present: DiagnosisContext, pending: Fault | undefined): EndingVerdict {
   const { situation, faults, actions, recent, isRepair } = present;
   const action = actions.at(-1)?.action;
   const verb = action && verbOf(action);
-  if (isSplitBrain(situation.world)) return { state: 'damaged', result: [{ id: 'split-brain' }] };
+  if (hasSeparateClusters(situation.world)) return separateClustersVerdict(situation);
   if (hasRestoration(recent)) return restorationVerdict(present, pending);
   const deletion = deletionIn(present);
   const isReplayed = lastOf(recent, 'purge-replayed') ?? lastOf(recent, 'purge-replayed-late');

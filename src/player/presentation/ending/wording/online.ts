@@ -7,6 +7,7 @@ import {
   networkName,
 } from '#model';
 import type { TakeoverBlocker } from '../diagnosis/takeover-blocker.ts';
+import { describeServers } from './faults.ts';
 import type { Clauses, With } from './names.ts';
 
 const FAILURES = {
@@ -46,7 +47,10 @@ export const ONLINE_CLAUSES = {
   'still-online': ({ service }: With) => `${service} is still online`,
   'logs-waiting': ({ service }: With) => `${service} is online, but logs are waiting to be copied`,
   unfinished: ({ service }: With) => `${service} is online, but the repair is not finished`,
-  'split-brain': 'split-brain: two clusters are running',
+  'split-brain': 'split-brain: two clusters have mounted the same database',
+  'two-clusters': 'forcing quorum has left two separate clusters running',
+  'kept-dismounted': ({ plan, parts }: With<'parts'>) =>
+    `DAC mode kept ${describeServers(plan, parts)}’s databases dismounted`,
   'log-refused': 'the corrupt log failed inspection, so replication stopped',
   startup: ({ plan, name, part, isRevealed }: With<'part', { isRevealed: boolean }>) =>
     `${plan.nodes.includes(part) ? `${part}’s cluster service` : name(part)} ${isRevealed ? 'could not start' : 'will fail the next time it starts'}`,
