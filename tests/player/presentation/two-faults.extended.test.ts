@@ -16,6 +16,7 @@ import { ADMIN_RESPONSE_MS } from '../../../src/player/presentation/recovery/wai
 import { diagnosisOf } from './support/diagnosis.ts';
 import { brokenPartsAt } from './support/ending-properties.ts';
 import { followButton, press, startOf, take, type Stop } from './support/playthrough.ts';
+import { expectTrueStatements } from './support/true-statements.ts';
 
 const situationOf = ({ run, at }: Stop): Situation => situationAt(run.execution, at);
 
@@ -147,6 +148,7 @@ describe.each(['scc-two-nodes', 'lcr', 'ccr', 'scr', 'dag'])('%s', (scenario) =>
       for (const [index, stop] of stops.entries()) {
         const log = `${second}, step ${index}`;
         expectFaultsNamed(stop, true, log);
+        expectTrueStatements(stop, log);
         expectQuickestRepair(stop, log);
         expectPrecautions(stop, log);
       }
@@ -175,6 +177,7 @@ describe.each(['scc-two-nodes', 'lcr', 'ccr', 'scr', 'dag'])('%s', (scenario) =>
           .map(({ action }) => formatAction(action))
           .join('; ');
         expectFaultsNamed(stop, false, log);
+        expectTrueStatements(stop, log);
         expectPrecautions(stop, log);
       }
       expect(stops.slice(-1).flatMap(brokenPartsAt)).toEqual([]);
@@ -185,7 +188,7 @@ describe.each(['scc-two-nodes', 'lcr', 'ccr', 'scr', 'dag'])('%s', (scenario) =>
 
 test.each([
   ['scc-two-nodes', 'cut NODE1.public', 'fail Q', 'Q', 'mend NODE1.public'],
-  ['ccr', 'fail E-2', 'power-off NODE1', 'E-2', 'power-on NODE1'],
+  ['ccr', 'fail E-2', 'power-off NODE1', 'NODE1', 'power-on NODE1'],
   ['ccr', 'fail share', 'fail E-2', 'share', 'repair share'],
   ['lcr', 'crash information-store', 'fail E', 'E', 'activate-copy SG1'],
 ])(

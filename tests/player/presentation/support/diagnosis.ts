@@ -6,7 +6,7 @@ import { press, startOf, take, type Position, type Stop } from './playthrough.ts
 export const diagnosisOf = ({ run, at }: Position): Diagnosis => diagnosisAt(run.execution, at);
 
 /** Returns the IDs of the parts that a statement is about. */
-function partsIn(statement: Statement): readonly string[] {
+export function partsIn(statement: Statement): readonly string[] {
   if ('faults' in statement) return statement.faults.map(({ part }) => part);
   if ('fault' in statement) return [statement.fault.part];
   if ('actions' in statement) return statement.actions.flatMap(({ part }) => part ?? []);
