@@ -234,7 +234,7 @@ export function explainOutage(
   if (partKind === 'path' && isActiveStorage(situation, part)) return because({ id: 'path' });
   if (kind === 'server' && plan.quorum)
     return causedBy(
-      { id: 'no-takeover', fault },
+      { id: 'faults', faults: [fault] },
       withPeers(fault, faults).filter((peer) => peer !== fault),
     );
   const isClientNetwork = plan.scenario.networks.some(

@@ -47,8 +47,8 @@ export const ONLINE_CLAUSES = {
   'still-online': ({ service }: With) => `${service} is still online`,
   'logs-waiting': ({ service }: With) => `${service} is online, but logs are waiting to be copied`,
   unfinished: ({ service }: With) => `${service} is online, but the repair is not finished`,
-  'split-brain': 'split-brain: two clusters have mounted the same database',
-  'two-clusters': 'forcing quorum has left two separate clusters running',
+  'split-brain': 'split-brain: two clusters are running',
+  'two-clusters': 'two separate clusters are running',
   'kept-dismounted': ({ plan, parts }: With<'parts'>) =>
     `DAC mode kept ${describeServers(plan, parts)}’s databases dismounted`,
   'log-refused': 'the corrupt log failed inspection, so replication stopped',
