@@ -32,14 +32,14 @@ test('a node without a vote is needed only for its copy, which the ending says w
   expectTrueStatements(stop, 'before');
   expectTrueStatements(press(stop, 'power-off MBX2'), 'after');
   expect(idsOf(diagnosisOf(stop).risks)).toEqual(['next-failure MBX1']);
-  expect(idsOf(diagnosisOf(press(stop, 'power-off MBX2')).result)).toEqual(['no-takeover MBX2']);
+  expect(idsOf(diagnosisOf(press(stop, 'power-off MBX2')).result)).toEqual(['faults MBX2']);
   expect(press(stop, 'power-off MBX1').ending.partNames).not.toContain('DB4.MBX1');
 });
 
 test.each([
   ['dag', '0s fail DB1.MBX1; 1m fail DB1.MBX2; 2m hang MBX3'],
   ['ccr', '0s hang NODE1; 32s power-off NODE2; 52s wake NODE1'],
-  ['computer-object-deleted', '0s cut NODE1.public; 1m cut private'],
+  ['computer-object-deleted', '0s cut NODE2.private; 1m cut NODE1.public'],
 ])('in %s after %s, the statements are true', (scenario, script) => {
   expectTrueStatements(play(scenario, script), script);
 });

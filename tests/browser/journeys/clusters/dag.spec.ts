@@ -1,6 +1,8 @@
 import { PlayerDriver } from '../../support/player.ts';
 import { expectUsable } from '../../support/layout.ts';
+import { panelProblemsOf } from '../../support/panel.ts';
 import { expect, test } from '../../support/test.ts';
+import { PINNED_PHONE } from '../../support/windows.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -26,3 +28,39 @@ test('Failing a disk from the DAG diagram shows which database copy is activated
   await expect(root).toContainText('All databases are mounted');
   await expectUsable(page, project);
 });
+
+for (const [viewport, device] of [
+  [{ width: 1440, height: 900 }, '@desktop'],
+  [PINNED_PHONE, '@phone'],
+] as const)
+  test.describe(`In the DAG article ${device}`, () => {
+    test.use({ viewport });
+
+    test('a site that restarts in DAC mode is not split-brain', async ({ page }) => {
+      await page.goto('articles/database-availability-groups/');
+      const player = new PlayerDriver(page, 'dag-two-sites');
+      await player.ready();
+      await page.getByRole('combobox', { name: /DAC/ }).selectOption({ label: 'on' });
+      await player.inlineAction('cut link').press('Enter');
+      await expect(player.sentence).toContainText('DAC mode');
+      await expect(player.root).not.toContainText(/split-brain/i);
+      await expect.poll(() => panelProblemsOf(player.root)).toEqual([]);
+    });
+
+    test('the loss of a server without a vote is blamed on that server', async ({ page }) => {
+      await page.goto('articles/database-availability-groups/');
+      const player = new PlayerDriver(page, 'dag');
+      await player.ready();
+      await page.locator('.do[data-try="accept-the-loss"]').press('Enter');
+      if (device === '@phone')
+        await page
+          .locator('figure#dag')
+          .getByRole('button', { name: 'Open all controls' })
+          .press('Enter');
+      await expect(player.narration).toContainText('If MBX1 fails');
+      await expect.poll(() => panelProblemsOf(player.root)).toEqual([]);
+      await player.diagram.locator('[data-plug][data-part="MBX2"]').press('Enter');
+      await expect(player.sentence).toContainText('MBX2');
+      await expect.poll(() => panelProblemsOf(player.root)).toEqual([]);
+    });
+  });

@@ -27,7 +27,7 @@ function expectRealSplitBrain({ run, at, ending }: Stop, log: string): void {
     [at, `${ending.headline} ${ending.cause} ${ending.warning} ${headline} ${detail}`],
     [run.end, describeResultBriefly(run)],
     ...run.execution.occurrences.map(
-      (event) => [event.at, headlineOf(run.plan, event)?.text ?? ''] as const,
+      (event) => [event.at, String(headlineOf(run.plan, event)?.text)] as const,
     ),
   ] as const;
   for (const [time, text] of claims)
