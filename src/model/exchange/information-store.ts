@@ -62,7 +62,7 @@ function isOnlyMailboxServerOnNode(
     );
     const result = servicesStopped.holds
       ? servicesStopped
-      : conditionResult(false, [...servicesStopped.since, owner.cause]);
+      : conditionResult(false, [...servicesStopped.causes, owner.cause]);
     return withFailureReason(
       result,
       'Another clustered mailbox server is already running on this node.',
@@ -277,7 +277,7 @@ export function dismountAfterWriteFailure(context: RunContext, database: Resolve
     failMountedDatabase(
       context,
       database,
-      accessFailure.since,
+      accessFailure.causes,
       'A disk that the database uses is unavailable.',
     );
 }

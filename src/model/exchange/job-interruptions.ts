@@ -22,7 +22,7 @@ function interruptionOf(
   const { owner } = getGroupState(partitionOf(world, node.partition), database.group);
   if (node.service.value === 'stopped') return [node.service.cause];
   const access = canAccessDisks(context, node, disks);
-  if (!access.holds) return access.since;
+  if (!access.holds) return access.causes;
   return owner.value === jobNode ? null : [owner.cause];
 }
 

@@ -92,7 +92,7 @@ function becomePrimary(replica: Replica, onlineEvent: EventId): void {
   };
   const reason = { because: causeIdsOf(onlineEvent, sql.isSynchronized), rule: 'take-role' };
   const cause = context.record('became-primary', sql.id, values, reason);
-  world.commits = { count: confirmedCommitCount(context), since: null };
+  world.commits = { count: confirmedCommitCount(context), countedAt: null };
   world.primary = { value: sql.id, cause };
   updateState(sql, {
     isPrimary: { value: true, cause },
@@ -354,7 +354,7 @@ export function performForcedFailover(replica: Replica): Refusal | null {
     if (other.sql.catchUpSince !== null) stopReceivingCommits(other);
   const sharedCommits = sql.receivedCommits ?? confirmedCommitCount(context);
   suspendOthers(replica, sharedCommits, cause);
-  world.commits = { count: sharedCommits + sql.divergedCommits, since: null };
+  world.commits = { count: sharedCommits + sql.divergedCommits, countedAt: null };
   world.primary = { value: sql.id, cause };
   updateState(sql, {
     receivedCommits: null,

@@ -51,8 +51,8 @@ export interface SqlServerSubsystemState {
   readonly sqlServers: readonly SqlServer[];
   /** The most recent primary replica, even if it has since failed. */
   primary: ValueWithCause<string>;
-  /** The commit total as of time `since`. `since` is null while nothing is being committed. */
-  commits: { readonly count: number; readonly since: Instant | null };
+  /** The commit total as of `countedAt`, which is null while nothing is being committed. */
+  commits: { readonly count: number; readonly countedAt: Instant | null };
 }
 
 declare module '../subsystem.ts' {

@@ -148,7 +148,7 @@ function missingProviderCauses(
     const { state } = resourceAtIndex(partitionState, provider);
     return state.value === 'online'
       ? toStop.get(provider)
-      : conditionResultFromEvent(false, state.cause).since;
+      : conditionResultFromEvent(false, state.cause).causes;
   });
   const lastCauses = causesByProvider.findLast((causes) => causes !== undefined);
   if (!resource.dependsOnAny || !lastCauses) return lastCauses;
@@ -203,7 +203,7 @@ function startResourceIfReady(resourceContext: ResourceContext, toStop: Resource
   groupState.leftOfflineBy = [];
   const { owner, desiredState: groupDesiredState } = groupState;
   const conditionCauses = [dependentsAreDown, dependenciesOnline, notPaused].flatMap(
-    ({ since }) => since,
+    (result) => result.causes,
   );
   beginResourceOnline(
     resourceContext,

@@ -272,7 +272,7 @@ function finishOnlineAttempt(resourceContext: ResourceContext): void {
     return failResource(resourceContext, {
       detectedBy: 'attempt',
       why,
-      because: [...startResult.since, health.cause],
+      because: [...startResult.causes, health.cause],
     });
   }
   if (resourceState.preparing) {

@@ -133,7 +133,8 @@ function departureCauses(context: RunContext, node: Node): readonly EventId[] {
     const targetCauses =
       movingTo.value === null
         ? nextOwnerOf(groupContext).causes
-        : canReachClusterService(context, node, getById(context.world.nodes, movingTo.value)).since;
+        : canReachClusterService(context, node, getById(context.world.nodes, movingTo.value))
+            .causes;
     const states = group.resources.map((resource) =>
       getResourceState(groupContext.partitionState, resource),
     );

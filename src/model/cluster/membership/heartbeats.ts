@@ -160,8 +160,8 @@ function startMissingHeartbeats(
   expectNoHeartbeat(context, link);
   if (!heartbeatLinkStateOf(context, link).flowing.value) return;
   const linkState = heartbeatLinkStateOf(context, link);
-  linkState.flowing = { value: false, cause: arriving.since[0] ?? INITIAL_EVENT_ID };
-  linkState.interruptionCauses = arriving.since;
+  linkState.flowing = { value: false, cause: arriving.causes[0] ?? INITIAL_EVENT_ID };
+  linkState.interruptionCauses = arriving.causes;
   linkState.lastHeard = lastArrival(context, link);
   scheduleMissedHeartbeatCheck(context, link, 1);
 }
@@ -255,7 +255,7 @@ export function restartHeartbeatMonitoring(context: RunContext, node: Node, caus
     linkState.flowing = { value: false, cause };
     linkState.expectedAt = -1;
     const arriving = areHeartbeatsArriving(context, link);
-    linkState.interruptionCauses = arriving.holds ? [cause] : [cause, ...arriving.since];
+    linkState.interruptionCauses = arriving.holds ? [cause] : [cause, ...arriving.causes];
     if (!isMonitoringHeartbeats(context, link)) continue;
     if (arriving.holds) expectHeartbeat(context, link);
     // A link that failed before the hang may still be down, so keep counting its misses.

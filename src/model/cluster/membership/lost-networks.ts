@@ -75,7 +75,7 @@ export function stopDisconnectedNode(context: RunContext, node: Node): void {
   if (!isServiceResponsive(node) || !lost.holds) return;
   const { cause } = node.system;
   stopClusterService(context, node, 'no-connectivity', [
-    ...lost.since,
+    ...lost.causes,
     ...disconnectionTimeout(context).causes,
     cause,
   ]);

@@ -112,7 +112,7 @@ export function updateLinkInterfaceStates(
   const hasFailed = interfaceStateOf(node, networkIndex).value === 'failed';
   if (receiverInterfaceHealthy.holds === hasFailed)
     setInterfaceState(context, node, link, receiverInterfaceHealthy.holds ? 'up' : 'failed', [
-      ...receiverInterfaceHealthy.since,
+      ...receiverInterfaceHealthy.causes,
       level.cause,
       ...interfaceCheckCauses(context, node, networkIndex),
     ]);
@@ -123,9 +123,9 @@ export function updateLinkInterfaceStates(
       isMember && !isUp ? doOthersReceiveHeartbeats(context, link) : CONDITION_NOT_MET;
     if (receivedByOthers.holds)
       setInterfaceState(context, peer, link, 'up', [
-        ...receiverInterfaceHealthy.since,
+        ...receiverInterfaceHealthy.causes,
         ...contactCauses,
-        ...receivedByOthers.since,
+        ...receivedByOthers.causes,
       ]);
   } else if (
     receiverInterfaceHealthy.holds &&
@@ -136,7 +136,7 @@ export function updateLinkInterfaceStates(
       !heartbeatLinks.every((heartbeatLink) => isContactLost(context, heartbeatLink))
     )
       markPeerUnreachable(context, link, [
-        ...receiverInterfaceHealthy.since,
+        ...receiverInterfaceHealthy.causes,
         ...heartbeatLevelCauses(context, heartbeatLinks),
         regroupEndEvent,
       ]);
@@ -166,7 +166,7 @@ function markPeerUnreachable(
   if (peerInterfaceHealthy.holds || !responsive.holds)
     setInterfaceState(context, peer, link, 'unreachable', [
       ...because,
-      ...peerInterfaceHealthy.since,
+      ...peerInterfaceHealthy.causes,
     ]);
 }
 
@@ -283,7 +283,7 @@ function updateNetworkState(
   const causesOf = (node: Node): readonly EventId[] =>
     isServiceResponsive(node)
       ? [interfaceStateOf(node, networkIndex).cause]
-      : checkServiceResponsive(node).since;
+      : checkServiceResponsive(node).causes;
   const because = causeIdsOf(before, world.nodes.flatMap(causesOf), contactCauses, repaired);
   const reason = { because, rule: 'assess-network' };
   const cause = context.record('network-state-changed', network, { network, state }, reason);

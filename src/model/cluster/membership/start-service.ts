@@ -146,7 +146,7 @@ export function completeJoin(context: RunContext, node: Node): void {
     (peer) => wouldPeerAdmitNode(context, node, peer).holds,
   );
   if (admittingMember === undefined) {
-    stopClusterService(context, node, 'join-failed', [node.service.cause, ...admission.since]);
+    stopClusterService(context, node, 'join-failed', [node.service.cause, ...admission.causes]);
     return;
   }
   const because = causeIdsOf(node.service, admission);

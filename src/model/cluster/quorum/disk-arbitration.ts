@@ -202,7 +202,7 @@ export function tryToReserveQuorumDisk(context: RunContext, node: Node): void {
   const verdict = evaluateRule(rule, { context, node });
   if (!verdict.holds) {
     const reason = verdict.condition === REACHES_DISK_CONDITION ? 'unreachable' : 'held';
-    return loseArbitration(context, node, reason, verdict.result.since);
+    return loseArbitration(context, node, reason, verdict.result.causes);
   }
   if (hasArbitrationTimedOut(context, node)) return loseArbitration(context, node, 'too-late', []);
   const reason = { because: causeIdsOf(node.membershipStage, verdict.because), rule: rule.name };

@@ -66,7 +66,7 @@ export function hasVotesToFormCluster(context: RunContext, node: Node): Conditio
     witnessVote?.holds,
   );
   const allChecks = witnessVote ? [...peerChecks, witnessVote] : peerChecks;
-  return conditionResult(hasMajority, combinedCauses(allChecks).since);
+  return conditionResult(hasMajority, combinedCauses(allChecks).causes);
 }
 
 /** Holds if a reachable peer is already forming the cluster. */

@@ -5,7 +5,7 @@ import { getOrThrow } from './lookup.ts';
 export interface ConditionResult {
   readonly holds: boolean;
   /** The IDs of the events that caused the result. */
-  readonly since: readonly EventId[];
+  readonly causes: readonly EventId[];
   /** A sentence that explains why the condition does not hold. Can be empty. */
   readonly why: string;
 }
@@ -36,7 +36,7 @@ export function evaluateRule<Subject>(rule: Rule<Subject>, subject: Subject): Ru
 }
 
 /** A cause of an event: an event ID, or a piece of state with its cause, or a condition's result. */
-type SingleCause = EventId | { readonly cause: EventId } | Pick<ConditionResult, 'since'>;
+type SingleCause = EventId | { readonly cause: EventId } | Pick<ConditionResult, 'causes'>;
 
 export type Cause = SingleCause | readonly SingleCause[];
 
@@ -51,7 +51,7 @@ export function causeIdsOf(...causes: readonly Cause[]): readonly EventId[] {
 function addCause(ids: EventId[], cause: Cause): void {
   if (typeof cause === 'number') insertId(ids, cause);
   else if (isList(cause)) for (const part of cause) addCause(ids, part);
-  else addCause(ids, 'cause' in cause ? cause.cause : cause.since);
+  else addCause(ids, 'cause' in cause ? cause.cause : cause.causes);
 }
 
 const isList: (cause: Cause) => cause is readonly SingleCause[] = Array.isArray;
@@ -69,7 +69,7 @@ export function conditionResult(
   causes: readonly EventId[],
   why = '',
 ): ConditionResult {
-  return { holds, since: causes, why };
+  return { holds, causes, why };
 }
 
 /** Constant condition results that have no causes. */
@@ -99,8 +99,8 @@ export function checkStateHasValue<Value extends string | boolean | null>(
 }
 
 /** Negates a condition result and keeps its causes. */
-export function not({ holds, since }: ConditionResult): ConditionResult {
-  return conditionResult(!holds, since);
+export function not({ holds, causes }: ConditionResult): ConditionResult {
+  return conditionResult(!holds, causes);
 }
 
 /** Adds an explanation to a condition result if it does not hold. */
@@ -117,17 +117,17 @@ export function every(...results: readonly ConditionResult[]): ConditionResult {
 
 /** Concatenates the causing event IDs of several results. Avoids allocating when it can. */
 function joinCauses(results: readonly ConditionResult[]): readonly EventId[] {
-  let joined = CONDITION_MET.since;
-  for (const { since } of results)
-    if (since.length > 0) joined = joined.length === 0 ? since : [...joined, ...since];
+  let joined = CONDITION_MET.causes;
+  for (const { causes } of results)
+    if (causes.length > 0) joined = joined.length === 0 ? causes : [...joined, ...causes];
   return joined;
 }
 
 /** Collects the causes of several results, whether or not they hold. */
 export function combinedCauses(
   results: readonly ConditionResult[],
-): Pick<ConditionResult, 'since'> {
-  return { since: joinCauses(results) };
+): Pick<ConditionResult, 'causes'> {
+  return { causes: joinCauses(results) };
 }
 
 /** Returns the first result that holds, or else a failure with the causes of all results. */
@@ -143,7 +143,7 @@ export function anyOf<Item>(
   }
   return failures.length === 1
     ? (failures[0] as ConditionResult)
-    : conditionResult(false, combinedCauses(failures).since);
+    : conditionResult(false, combinedCauses(failures).causes);
 }
 
 /** Holds if the condition holds for every item. Stops at the first failure. */
@@ -155,7 +155,7 @@ export function checkConditionForEveryItem<Item>(
   for (const item of items) {
     const result = check(item);
     if (!result.holds) return result;
-    if (result.since.length > 0) combined = every(combined, result);
+    if (result.causes.length > 0) combined = every(combined, result);
   }
   return combined;
 }

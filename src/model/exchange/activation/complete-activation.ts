@@ -158,7 +158,7 @@ export function completeActivation(copyContext: PassiveCopyRunContext): void {
   copyState.activatedBy = activation.by;
   copyState.loss = addLosses(copyState.loss, loss);
   copyState.replayQueueAtActivation = logsToReplay;
-  copyState.owed += loss.mailSentAgain;
+  copyState.pendingRedeliveries += loss.mailSentAgain;
   if (copy.kind.hostKind === 'standby') moveDatabaseToStandby(context, database, node, cause);
   const groupContext = getGroupContext(context, database.group, node.partition);
   const resourceState = getResourceState(groupContext.partitionState, database);
@@ -185,9 +185,9 @@ export function requestMailRedelivery(context: RunContext): void {
   const { world } = context;
   const because = userActivityEventIds(world);
   for (const copy of world.copies) {
-    const { owed: messages } = copy;
+    const { pendingRedeliveries: messages } = copy;
     if (messages === 0) continue;
-    copy.owed = 0;
+    copy.pendingRedeliveries = 0;
     const reason = { because, rule: 'ask-for-mail' };
     const values = { group: copy.id, messages };
     redeliverMail(context, context.record('mail-sent-again', copy.id, values, reason));

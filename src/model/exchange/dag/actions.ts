@@ -89,7 +89,7 @@ function awaitsLossAcceptance({ plan, world }: ReadContext, copy: DatabaseCopy):
   return (
     isDismountedEverywhere &&
     copy.movement.value === 'on' &&
-    Number(copy.refused) > autoDatabaseMountDial &&
+    Number(copy.missingLogsAtRefusal) > autoDatabaseMountDial &&
     copy.disk.value === 'works' &&
     server.mayMount.value &&
     isServiceResponsive(server)
@@ -205,7 +205,7 @@ export const dagActions: Actions = {
       const cause = context.record('database-copy-resumed', copy.id, values, reason);
       if (isSuspended) copy.movement = { value: 'on', cause };
       if (copy.activation.value === 'blocked') copy.activation = { value: 'allowed', cause };
-      copy.refused = null;
+      copy.missingLogsAtRefusal = null;
       return null;
     }),
   },
@@ -232,8 +232,8 @@ export const dagActions: Actions = {
     targetKinds: ['database-copy'],
     button: copyButton(
       { isRepair: true },
-      ({ database }, { refused }) =>
-        `Mount ${database} and accept the loss of ${describeCount(Number(refused), 'log')}`,
+      ({ database }, { missingLogsAtRefusal }) =>
+        `Mount ${database} and accept the loss of ${describeCount(Number(missingLogsAtRefusal), 'log')}`,
       (copy, buttonContext) => awaitsLossAcceptance(buttonContext, copy),
     ),
     perform: databaseCopyAction((context, copy) => {
@@ -243,7 +243,7 @@ export const dagActions: Actions = {
           'not-waiting',
           `This action is not available for ${copyNames.database} on ${copyNames.node}. You can accept data loss only if a copy is missing logs and is otherwise ready to mount.`,
         );
-      const values = { ...copyNames, missing: Number(copy.refused) };
+      const values = { ...copyNames, missing: Number(copy.missingLogsAtRefusal) };
       const cause = context.record('loss-accepted', copy.id, values, eventReasonForUserAction());
       startMountingCopy(context, copy, cause);
       return null;

@@ -72,7 +72,8 @@ export function recheckDagDatabases(context: RunContext): void {
       const choice = selectBestCopy(context, members, database.index);
       if (!choice) continue;
       const needsDecision = isAllowedByDac(context, choice)
-        ? canMountAutomatically(context, choice) || choice.copy.refused !== choice.missingLogs
+        ? canMountAutomatically(context, choice) ||
+          choice.copy.missingLogsAtRefusal !== choice.missingLogs
         : hasUnreportedMountBlockers(context, members, database.index);
       if (needsDecision) context.schedule(at, 'best-copy-selection', database, partition);
     }
@@ -102,7 +103,7 @@ export function activateBestCopy(context: RunContext, database: number, partitio
   if (!canMountAutomatically(context, choice)) {
     const isBlocked = copy.activation.value === 'blocked';
     context.record('copy-refused', copy.id, { ...values, isBlocked }, reason);
-    copy.refused = missingLogs;
+    copy.missingLogsAtRefusal = missingLogs;
     return;
   }
   fetchLastLogs(context, copy);
@@ -130,7 +131,8 @@ export function startMountingCopy(context: RunContext, copy: DatabaseCopy, cause
     if (members.some((node) => canReachWitness(plan, world, node).holds))
       markNonMembersOutdated(context, members, cause);
   }
-  for (const databaseCopy of databaseCopiesOf(world, copy.database)) databaseCopy.refused = null;
+  for (const databaseCopy of databaseCopiesOf(world, copy.database))
+    databaseCopy.missingLogsAtRefusal = null;
   for (const node of world.nodes) node.copyObstacles = node.copyObstacles.with(copy.database, '');
   copy.state = { value: 'mounting', cause };
   const duration = parameters.copyMountDuration + remainingReplayTime(context, copy, at);

@@ -92,7 +92,7 @@ export const dagSubsystem: Subsystem = {
         playDownStartsAt: null,
         replayedLog: null,
         replayedPurgeEventId: null,
-        refused: null,
+        missingLogsAtRefusal: null,
       })),
     ),
   }),

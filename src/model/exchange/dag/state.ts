@@ -38,7 +38,7 @@ export interface DatabaseCopy extends ScheduledTaskTarget {
   /** The last permanent mailbox deletion that this copy has replayed. */
   replayedPurgeEventId: EventId | null;
   /** The number of logs missing when Active Manager refused to mount this copy, if it did. */
-  refused: number | null;
+  missingLogsAtRefusal: number | null;
   /** The candidate servers, best first, when Active Manager last selected this copy. */
   ranking?: readonly string[];
 }

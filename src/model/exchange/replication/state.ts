@@ -169,7 +169,7 @@ export interface PassiveCopy extends ScheduledTaskTarget {
   /** The replay queue length at activation. */
   replayQueueAtActivation: number;
   /** The number of messages still awaiting redelivery, from all activations. */
-  owed: number;
+  pendingRedeliveries: number;
 }
 
 export interface ReplicationWorld {
@@ -358,7 +358,7 @@ function initialPassiveCopy(
     activatedBy: null,
     hasDiscardedDivergedLogs: false,
     replayQueueAtActivation: 0,
-    owed: 0,
+    pendingRedeliveries: 0,
     logDiskFullCauses: null,
     logDiskFreedCauses: [],
   };

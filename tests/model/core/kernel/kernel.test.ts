@@ -161,14 +161,14 @@ test('a combination of conditions is true if all are true, and otherwise returns
 });
 
 test('every() merges the events that made its conditions true, without the placeholder ID of the initial state', () => {
-  const metSince = (id: number): ConditionResult =>
+  const metBy = (id: number): ConditionResult =>
     checkStateHasValue({ value: 'on', cause: id }, 'on');
   const unmet = checkStateHasValue({ value: 'off', cause: 5 }, 'on');
-  expect(every(metSince(7), metSince(3)).since).toEqual([7, 3]);
-  expect(every(metSince(INITIAL_EVENT_ID), metSince(3))).toEqual(conditionResult(true, [3]));
-  expect(every(metSince(3), metSince(INITIAL_EVENT_ID))).toEqual(conditionResult(true, [3]));
-  expect(every(unmet, metSince(3))).toBe(unmet);
-  expect(every(metSince(3), unmet)).toBe(unmet);
+  expect(every(metBy(7), metBy(3)).causes).toEqual([7, 3]);
+  expect(every(metBy(INITIAL_EVENT_ID), metBy(3))).toEqual(conditionResult(true, [3]));
+  expect(every(metBy(3), metBy(INITIAL_EVENT_ID))).toEqual(conditionResult(true, [3]));
+  expect(every(unmet, metBy(3))).toBe(unmet);
+  expect(every(metBy(3), unmet)).toBe(unmet);
 });
 
 test('negating a condition keeps the events recorded as its causes', () => {

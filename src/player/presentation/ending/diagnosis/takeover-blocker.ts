@@ -25,7 +25,9 @@ export function takeoverBlockerIn({ plan, world, events }: Situation): TakeoverB
         getPassiveCopy(world, copy).mountDeferralEventId !== null &&
         hasSecondCopy({ plan, world, copy }),
     ) ||
-    world.databaseCopies.some(({ refused }) => Number(refused) > autoDatabaseMountDial)
+    world.databaseCopies.some(
+      ({ missingLogsAtRefusal }) => Number(missingLogsAtRefusal) > autoDatabaseMountDial,
+    )
   )
     return 'copy-behind';
   if (running.some(({ mayMount }) => !mayMount.value)) return 'dac';

@@ -43,10 +43,8 @@ export function failoverDataLossOf(
   at: Instant,
 ): DataLossView | null {
   const { plan, world, copy } = context;
-  const { divergedLogs, serverMoveEventId, mountDeferralEventId, owed } = getPassiveCopy(
-    world,
-    copy,
-  );
+  const { divergedLogs, serverMoveEventId, mountDeferralEventId, pendingRedeliveries } =
+    getPassiveCopy(world, copy);
   const activeHost = activeCopyHostOf(context);
   const active = diagramNameOf(plan, activeHost.id);
   const passive = diagramNameOf(plan, passiveCopyHostOf(context).id);
@@ -60,7 +58,7 @@ export function failoverDataLossOf(
       caption: 'Result of the failover',
       loss: divergedLogs.loss,
       isLost: true,
-      awaitsRedelivery: owed > 0,
+      awaitsRedelivery: pendingRedeliveries > 0,
     };
   const loss = dataLossAfterLog(
     context,

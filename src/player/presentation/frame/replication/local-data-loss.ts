@@ -44,7 +44,10 @@ export function localDataLossOf(
   at: Instant,
 ): DataLossView | null {
   const { world, copy } = context;
-  const { activation, activationOutcome, loss, owed, seeding } = getPassiveCopy(world, copy);
+  const { activation, activationOutcome, loss, pendingRedeliveries, seeding } = getPassiveCopy(
+    world,
+    copy,
+  );
   if (canActivateCopy(context) && !activation)
     return world.service.value === 'online'
       ? null
@@ -78,7 +81,7 @@ export function localDataLossOf(
           caption: describeActivations(execution, context, at),
           loss,
           isLost: true,
-          awaitsRedelivery: owed > 0,
+          awaitsRedelivery: pendingRedeliveries > 0,
         }
       : captionOnly('There is no passive copy, so all data is at risk.');
   return captionOnly(
