@@ -20,13 +20,23 @@ const NO_POWER = {
   selector: '[operator=/^\\*\\*/]:not([left.type="Literal"][right.type="Literal"])',
   message: 'The result of ** differs between engines. Use multiplication or two literals.',
 };
+const FILE_URL =
+  'NewExpression[callee.name="URL"]:has(MetaProperty), CallExpression[callee.name="pathToFileURL"]';
+// A selector cannot follow a variable, so this covers the whole file.
 const NO_FILE_URL_PATHNAME = {
-  selector:
-    'MemberExpression[property.name="pathname"]:matches([object.arguments.1.object.type="MetaProperty"], [object.callee.name="pathToFileURL"])',
-  message: 'The pathname of a file URL is not a path. Use fileURLToPath.',
+  selector: `Program:has(${FILE_URL}) Identifier[name="pathname"]`,
+  message: 'This file has a file URL, whose pathname is not a path. Use fileURLToPath.',
 };
+const MODIFIER = `/^(${TEST_MODIFIERS.join('|')})$/`;
+const RUNNER = '/^(test|it|describe)$/';
 const NO_SKIPPED_TEST = {
-  selector: `MemberExpression[property.name=/^(${TEST_MODIFIERS.join('|')})$/]:matches([object.name=/^(test|it|describe)$/], [object.object.name="test"])`,
+  selector: [
+    `MemberExpression[property.name=${MODIFIER}][object.name=${RUNNER}]`,
+    `MemberExpression[property.name=${MODIFIER}][object.object.name=${RUNNER}]`,
+    `CallExpression[callee.name=${RUNNER}] > ObjectExpression > Property[key.name=${MODIFIER}]`,
+    `CallExpression[callee.name=${RUNNER}] CallExpression[callee.name="skip"]`,
+    'CallExpression[callee.property.name="skip"][callee.object.name=/^(ctx|context|testInfo)$/]',
+  ].join(),
   message: 'Fix or remove the test.',
 };
 

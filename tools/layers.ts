@@ -12,6 +12,10 @@ const CORE = [...PURE_CORE, 'stores', 'authoring', 'site', 'styles', 'components
 const EXTRAS = ['text-tables', 'log-analyzer', 'playground'];
 const LAYERS = [...CORE, ...EXTRAS, 'hosting', 'layouts'];
 
+const NO_PARENT: Ban = {
+  regex: String.raw`^\.\./`,
+  message: 'This layer must not import the one around it.',
+};
 const NO_EXTRAS: Ban = {
   regex: String.raw`(\./|#components/)extras/`,
   message: 'The core must not import an extra.',
@@ -29,7 +33,7 @@ const ONLY_ARTICLE_INDEX: Ban = {
 function allow(folder: string, layers: readonly string[], ...bans: Ban[]): OxlintOverride {
   const forbidden = LAYERS.filter((layer) => !layers.includes(layer));
   const otherFolders = folder.startsWith('src/')
-    ? 'model|player|presentation|widgets|authoring|site|hosting|extras|cli|components'
+    ? [...LAYERS, 'player', 'extras', 'cli'].join('|')
     : 'src';
   const patterns = [
     {
@@ -69,10 +73,10 @@ export const layerOverrides: OxlintOverride[] = [
   allow('src/player/presentation', ['model']),
   allow('src/player/stores', ['model', 'presentation']),
   allow('src/widgets', ['model', 'presentation', 'availability']),
-  allow('src/widgets/availability', ['model']),
+  allow('src/widgets/availability', ['model'], NO_PARENT),
   allow('src/authoring', PURE_CORE),
   allow('src/site', [...PURE_CORE, 'authoring']),
-  allow('src/site/search', []),
+  allow('src/site/search', [], NO_PARENT),
   allow('src/hosting', ['search', 'authoring']),
   allow('src/cli', [...PURE_CORE, 'authoring', 'site', 'hosting']),
   allow('src/extras/text-tables', []),

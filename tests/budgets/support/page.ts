@@ -1,9 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseHtmlPage, type HtmlPage } from '#hosting';
 
-export const distFolder: string = fileURLToPath(new URL('../../../dist/', import.meta.url));
+export const distFolder: string = join(import.meta.dirname, '../../../dist/');
 
 /** A built page with its linked style sheets. */
 export interface MeasuredPage {
