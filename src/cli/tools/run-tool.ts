@@ -28,10 +28,10 @@ export interface ToolResult {
 export function runTool(
   name: keyof typeof scripts,
   args: readonly string[],
-  options: ToolOptions & { readonly nodeArguments?: readonly string[] } = {},
+  options: ToolOptions = {},
 ): Promise<ToolResult> {
   const script = join(projectRoot, 'node_modules', scripts[name]);
-  return runProgram(process.execPath, [...(options.nodeArguments ?? []), script, ...args], options);
+  return runProgram(process.execPath, [script, ...args], options);
 }
 
 /** Like {@link runTool}, but runs any program. */
