@@ -78,6 +78,19 @@ test.each([
   );
 });
 
+test.each([
+  ['_target', '/posts/in/**', true],
+  ['target', '/posts/in/one', true],
+  ['target', '{/a/**,/posts**}', true],
+  ['_target', '/posts/other/**', false],
+])('a Hugo cascade with %s.path %s applies to /posts/in/one: %s', (key, path, applies) => {
+  const { read } = importFixture({
+    'hugo.toml': `[[cascade]]\ndraft = true\n[cascade.${key}]\npath = "${path}"\n`,
+    'content/posts/in/one.md': post('layout: post'),
+  });
+  expect(read('one.md').includes('draft: true')).toBe(applies);
+});
+
 // Source: Jekyll documentation, "Front Matter Defaults".
 test.each([
   ['{ type: posts }', true],

@@ -161,6 +161,17 @@ function hugoCascade(folder: string): PostFrontMatter[] {
     .filter(isPlainObject);
 }
 
+/** False if a Hugo cascade has a `target` whose pattern matches no form of the file's path. */
+function isCascadeTarget({ _target, target = _target }: PostFrontMatter, path: string): boolean {
+  const pattern = isPlainObject(target) && scalarToString(target['path']);
+  // Hugo matches the path within the content folder. A site can have one for each language.
+  const [, inContent] = /^content(\/.*)/.exec(path) ?? [];
+  if (!pattern || inContent === undefined) return true;
+  const paths = [inContent, inContent.replace(/^\/[a-z]{2}(?:-\w+)?(?=\/)/, '')];
+  const forms = paths.flatMap((each) => [each, each.replace(/(?:\/_?index)?\.[^/]+$/, '')]);
+  return forms.some((form) => picomatch.isMatch(form, pattern, { bash: true, nocase: true }));
+}
+
 /** Reads Eleventy's folder defaults from the data file named after the folder. */
 function eleventyFolderData(folder: string): PostFrontMatter[] {
   const path = join(folder, basename(folder));
@@ -221,10 +232,9 @@ export class FrontMatterDefaults {
       this.#defaultsByFolder.set(folder, folderDefaults);
       return folderDefaults;
     });
-    return Object.assign(
-      {},
-      ...[cascade].flat().filter(isPlainObject),
-      ...values,
-    ) as PostFrontMatter;
+    const applicable = [...[cascade].flat().filter(isPlainObject), ...values].filter((defaults) =>
+      isCascadeTarget(defaults, relativePath(sourceSite.folder, file)),
+    );
+    return Object.assign({}, ...applicable) as PostFrontMatter;
   }
 }
