@@ -150,7 +150,7 @@ test('emoji shortcodes are converted, but not inside addresses and URLs', () => 
 test.each([
   ['Run for %%i in (a b) do echo %%~ni now.', 'Run for %%i in (a b) do echo %%~ni now.'],
   ['Use %%i or %%j.%% secret %%', 'Use %%i or %%j.'],
-  ['Yes. %%secret%%I agree.', 'Yes. I agree.'],
+  ['Yes. %%my secret%%I agree.', 'Yes. I agree.'],
   ['Yes.%%a secret%% Good.', 'Yes. Good.'],
 ])('private comments are removed and batch variables are kept in "%s"', (text, expected) => {
   expect(importedBodyOf(post(text))).toBe(expected);

@@ -198,6 +198,13 @@ test('a post that Markdown would change is a draft with its text as it was', () 
   expect(reasonsIn(report)).toContain(`one.md:${lines.indexOf(text) + 1}`);
 });
 
+test('one word between double percent signs could be a comment or a variable, so it stays in a draft', () => {
+  const text = 'Set %%SystemRoot%% and %%TEMP%% in the script.';
+  const article = importFixture({ 'one.md': post(text) }).read('one.md');
+  expect(isDraft(article)).toBe(true);
+  expect(article).toContain(text);
+});
+
 test('a post that needs only advice is published', () => {
   const { read, report } = importFixture({
     ...files,

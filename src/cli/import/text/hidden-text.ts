@@ -2,8 +2,8 @@
 import { maskCode } from '#authoring';
 import type { ConversionResult, ImportWarning } from '../types.ts';
 
-/** Matches a comment in Obsidian: `%% … %%`. */
-const OBSIDIAN_COMMENT = /(?<![\p{L}\p{N}%])%%(?:[^%\n]+|\s[\s\S]*?)%%/gu;
+/** Matches a comment in Obsidian: `%% … %%`. One word could be a variable, so it stays and makes a draft. */
+const OBSIDIAN_COMMENT = /(?<![\p{L}\p{N}%])%%(?!\w+%%)(?:[^%\n]+|\s[\s\S]*?)%%/gu;
 /** Matches the start of a loop variable in a Windows batch file, such as `%%i` or `%%~ni`. */
 const BATCH_VARIABLE = /^%%(?:~[a-z]|[a-z](?![\p{L}\p{N}'’]))/iu;
 
