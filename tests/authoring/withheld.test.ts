@@ -54,6 +54,10 @@ test.each([
     article(`The "outage" scenario. {/* ${SIMULATION} */} \`${SIMULATION}\``),
   ],
   ['content/articles/b.mdx', article('[Next](./a.mdx)')],
+  ['content/articles/b.mdx', article(`[//]: # (TODO add ${SIMULATION})`)],
+  ['content/articles/b.mdx', article(`[^unused]: ${SIMULATION}`)],
+  ['content/articles/b.md', article('Consider this scenario: outage of one node')],
+  ['content/scenarios/other.yaml', 'title: "Another scenario: outage" # extends: outage'],
   ['components/reference/example.mdx', SIMULATION],
 ])('a mere mention in %s does not publish a draft’s scenario', (path, text) => {
   const { scenarios } = withheldWith({ 'content/articles/a.mdx': draft(SIMULATION), [path]: text });
@@ -62,6 +66,7 @@ test.each([
 
 test.each([
   ['content/symptoms/slow.md', '---\nscenario: customer\n---', ['outage']],
+  ['content/articles/b.md', article('`https://site.test/embed/customer/`'), ['outage']],
   ['content/scenarios/other.yaml', 'extends: customer', ['outage']],
   ['content/articles/b.mdx', article("import Part from './a.mdx';"), []],
 ])('what %s uses is published', (path, text, withheld) => {
@@ -80,6 +85,53 @@ test('a public file is withheld if only drafts lead to it', () => {
     'content/pages/about.md': '[One](/shared.pdf) [Two](https://sample.net/blog/absolute.pdf)',
   });
   expect(files.toSorted()).toEqual(['content/articles/a.md', ...withheld].toSorted());
+});
+
+test.each([
+  `${SIMULATION} 1 < 2 {`,
+  '<Simulation scenario="outage" caption=>',
+  `import Own from '../own/Own';\n\n<Own shows="outage" />`,
+])('an unusual draft withholds its scenario: %s', (text) => {
+  expect(withheldWith({ 'content/articles/a.mdx': draft(text) }).scenarios).toContain('outage');
+});
+
+/** True if a file in `public/files` is left out, given a draft and a published article. */
+function isLeftOut(name: string, inDraft: string, published = '', format = 'mdx'): boolean {
+  return withheldWith({
+    'content/site.yaml': 'url: https://site.test/blog/',
+    [`public/files/${name}`]: '',
+    [`content/articles/a.${format}`]: draft(inDraft),
+    [`content/articles/b.${format}`]: article(published),
+  }).files.includes(`public/files/${name}`);
+}
+
+test.each([
+  ['fix.ps1', '```sh\ncurl -O https://site.test/blog/files/fix.ps1\n```'],
+  ['dot.pdf', 'Download https://site.test/blog/files/dot.pdf.'],
+  ['q&a.pdf', '[d](/files/q&amp;a.pdf)'],
+  ['my_file.pdf', String.raw`[l](/files/my\_file.pdf)`],
+  ['tpl-1.txt', '<a href={`/files/tpl-${1}.txt`}>Template</a>'],
+  ['a.pdf', 'Match /* first.\n\n[a](/files/a.pdf)\n\nThen */ too.'],
+  ['a.pdf', '<pre>wget https://site.test/blog/files/a.pdf</pre>', 'md'],
+])('%s is published for %j, although a draft links to it', (name, text, format?: string) => {
+  expect(isLeftOut(name, `[File](/files/${name})`, text, format)).toBe(false);
+});
+
+test.each([
+  ['Screenshot (2).png', '![s](/files/Screenshot%20(2).png)'],
+  ["bob's list.pdf", "[d](/files/bob's%20list.pdf)"],
+  ['own.pdf', '[c](https://site.test/blog/files/own.pdf)'],
+  ['own.pdf', '[c][label]\n\n[label]: ../../files/own.pdf#page=2'],
+  ['q&a.pdf', '<a href="/files/q&amp;a.pdf">Answers</a>', 'md'],
+])('%s is withheld if only a draft has %j', (name, text, format?: string) => {
+  const similar = `[One](/old/files/own.pdf) [Two](/files/own.pdf.sig) <!-- ${text.split('\n')[0]} -->`;
+  expect(isLeftOut(name, text, similar, format)).toBe(true);
+});
+
+test('a draft withholds nothing that it only mentions', () => {
+  const text = 'Our site code is "unused". `/files/a.ps1` [Theirs](https://other.test/files/a.ps1)';
+  expect(isLeftOut('a.ps1', text)).toBe(false);
+  expect(withheldWith({ 'content/articles/a.mdx': draft(text) }).scenarios).toEqual([]);
 });
 
 test('a series has no page while all its articles are unpublished', () => {

@@ -3,7 +3,16 @@ import { articlePaths, readTexts } from '../articles/files.ts';
 import { readArticleFrontMatter } from '../articles/front-matter-schema.ts';
 import { isPublished } from '../articles/published.ts';
 import { locateProjectContent, type ContentFolder } from '../content-files.ts';
-import { isAuthorsFile, keyOf, readTextFile, referencesIn, sourcePaths } from './references.ts';
+import { readSiteSettings } from '../site-settings.ts';
+import {
+  isAuthorsFile,
+  keyOf,
+  mentionedIn,
+  readTextFile,
+  referencesIn,
+  sourcePaths,
+} from './references.ts';
+import { usesIn } from './uses.ts';
 
 /** Browsers and crawlers request these files without a link. */
 const REQUESTED_BY_NAME =
@@ -32,13 +41,19 @@ function filesUsedOnlyBy(unpublished: readonly string[], content: ContentFolder)
     paths.filter((path) => isAuthorsFile(path) && !REQUESTED_BY_NAME.test(path)),
     keyOf,
   );
-  const reachedFrom = (starts: readonly string[]): Set<string> => {
+  const { url } = readSiteSettings(content).settings;
+  const siteUrls = url ? [url, process.env['SITE_URL'] || url] : [];
+  /** Follows the uses of files. In published files, a mention of one of `disputed` counts too. */
+  const reachedFrom = (starts: readonly string[], disputed?: readonly string[]): Set<string> => {
     const reached = new Set(starts);
     // The set grows during the loop.
     for (const path of reached) {
       const file = readTextFile(content, path);
-      for (const key of file ? referencesIn(file, unpublished.includes(path)) : [])
+      // A prop may be a scenario's name, which is reason to withhold it but not to publish it.
+      const uses = (file ? usesIn(file) : []).filter(([kind]) => kind !== 'prop' || !disputed);
+      for (const key of uses.flatMap((use) => referencesIn(use, path, siteUrls)))
         for (const target of pathsByKey.get(key) ?? []) reached.add(target);
+      for (const target of mentionedIn(uses, path, disputed ?? [])) reached.add(target);
     }
     return reached;
   };
@@ -46,7 +61,10 @@ function filesUsedOnlyBy(unpublished: readonly string[], content: ContentFolder)
   // A draft can import a published article, which stays published.
   for (const { path } of articlePaths(content))
     if (!unpublished.includes(path)) candidates.delete(path);
-  const published = reachedFrom(paths.filter((path) => !candidates.has(path)));
+  const published = reachedFrom(
+    paths.filter((path) => !candidates.has(path)),
+    [...candidates],
+  );
   return [...candidates].filter((path) => !published.has(path));
 }
 

@@ -1,7 +1,5 @@
-// Finds the files that a source file uses. It reads names from the text, so that it works for
-// Markdown, YAML and code alike, and for a file that does not parse.
+// Finds the files that a source file refers to.
 import { join, posix } from 'node:path';
-import { maskCode } from '../articles/text/mask-code.ts';
 import {
   isFolder,
   listFilesRecursively,
@@ -10,21 +8,19 @@ import {
   type ContentFolder,
   type SourceFile,
 } from '../content-files.ts';
+import type { Use } from './uses.ts';
 
 const TEXT_FILE = /\.(?:astro|css|html?|json|mdx?|m?[jt]sx?|svg|ya?ml)$/i;
-const COMMENTS = /<!--[\s\S]*?-->|(?<=^|[\s{])\/\*[\s\S]*?\*\//g;
-const YAML_COMMENTS = /(?<=^|\s)#.*/g;
-
-/** Each pattern's first group is a name, or a list of names. */
-const SCENARIO_NAMES = [
-  /(?:scenarios?|extends)["']?\s*[=:(][\s{["'`]*([\w, -]+)/gi,
-  /(?:\/embed\/|\/designs\/|#design=)([\w-]+)/g,
-];
-const EXERCISE_NAMES = [/<Exercise\s[^>]*?\bname\s*=[\s{"'`]*([\w-]+)/g, /\/exercises\/([\w-]+)/g];
-const QUOTED_NAMES = /["'`]([\w-]+)["'`]/g;
-const IMPORTS = /\b(?:from|import)[\s(]*["'](\.[^"'?]+)/g;
-/** The text in quotes or brackets, and the words outside them. Any of them may be a URL. */
-const URLS = [/["'`(<]([^\n"'`()<>?#]+)/g, /([^\s"'`()<>?#,]+)/g];
+/** The text before a name in the URLs that show a scenario or an exercise. */
+const URL_PREFIXES = {
+  scenarios: ['/embed/', '/designs/', '#design='],
+  exercises: ['/exercises/'],
+};
+/** Match the text before and after a path that is only part of another path. */
+const PATH_BEFORE = /(?:^|[\s"'`(=])(?:\.|\/[\w-][\w./-]*)$/;
+const PATH_AFTER = /^[./]?[\w-]/;
+/** Matches the fixed start of a path that code completes. */
+const COMPUTED_PATH = /(?<=["'`}])\/[^\n"'`$]+(?=\$\{|["'`]\s*\+)/g;
 
 export const isAuthorsFile = (path: string): boolean => /^(?:content|public)\//.test(path);
 
@@ -44,49 +40,91 @@ export const keyOf = (path: string): string =>
     .replace(/\.yml$/, '.yaml')
     .replace(/\.[jt]sx?$|\/(?:index\.html)?$/, '');
 
-function withoutCodeAndComments({ path, text }: SourceFile): string {
-  if (/\.ya?ml$/.test(path)) return text.replace(YAML_COMMENTS, '');
-  const prose = /\.mdx?$/.test(path) ? maskCode(text, path.endsWith('x')).text : text;
-  return prose.replace(COMMENTS, '');
-}
-
 const unescapeUrl = (url: string): string =>
   url.replace(/(?:%[\da-f]{2})+/gi, (bytes) =>
     Buffer.from(bytes.replaceAll('%', ''), 'hex').toString(),
   );
 
-/** Returns the paths in `public` that a URL may lead to. */
-function publicPathsOf(url: string, from: string, isUnpublished: boolean): string[] {
-  if (url.startsWith('/')) return [`public${url}`];
-  if (!/^https?:/.test(url)) return from.startsWith('public/') ? [posix.join(from, '..', url)] : [];
-  // The URL may be the site's own, under any base path.
-  const parts = isUnpublished ? [] : url.split('/').slice(3);
-  return parts.map((_, index) => `public/${parts.slice(index).join('/')}`);
+const hostOf = (url: string): string | undefined => URL.parse(url)?.hostname.replace(/^www\./, '');
+
+/** Returns the paths that a URL may lead to. Without `siteUrls`, any host may be the site's own. */
+function pathsOfUrl(url: string, from: string, siteUrls: readonly string[]): string[] {
+  const page = from.startsWith('public/') ? from.slice('public/'.length) : 'articles/any/';
+  const {
+    protocol,
+    host,
+    pathname = '',
+    hash,
+    href = '',
+  } = URL.parse(url, `file:///${page}`) ?? {};
+  const isOwn = host
+    ? siteUrls.length === 0 || siteUrls.map(hostOf).includes(hostOf(href))
+    : protocol === 'file:';
+  if (!isOwn) return [];
+  const parts = unescapeUrl(pathname).split('/').slice(1);
+  // A full URL can have a base path.
+  const paths = (host ? parts : ['']).map((_, index) => `public/${parts.slice(index).join('/')}`);
+  for (const [folder, prefixes] of Object.entries(URL_PREFIXES))
+    for (const [, name] of `${pathname}${hash}`.matchAll(
+      new RegExp(`(?:${prefixes.join('|')})([\\w-]+)`, 'g'),
+    ))
+      paths.push(`content/${folder}/${name}.yaml`);
+  return paths;
 }
 
-/**
- * Returns the keys of the paths that a file may refer to. Most of them do not exist.
- * @param isUnpublished true to count comments, code and any quoted name too
- */
-export function referencesIn(file: SourceFile, isUnpublished: boolean): string[] {
-  const text = isUnpublished ? file.text : withoutCodeAndComments(file);
-  const matchesOf = (patterns: readonly RegExp[]): string[] =>
-    patterns.flatMap((pattern) => [...text.matchAll(pattern)].map(([, found = '']) => found));
+/** Returns the keys of the paths that a use in the file `from` may refer to. Most do not exist. */
+export function referencesIn(
+  [kind, value]: Use,
+  from: string,
+  siteUrls: readonly string[],
+): string[] {
+  if (kind === 'text') return [];
+  if (kind === 'import')
+    return [value, `${value}/index`].map((path) => keyOf(posix.join(from, '..', path)));
+  const folder = kind === 'exercise' ? 'exercises' : 'scenarios';
+  const paths =
+    kind === 'url'
+      ? pathsOfUrl(value, from, siteUrls)
+      : value.split(/\s*["',]\s*/).map((name) => `content/${folder}/${name}.yaml`);
   // Outside the author's folders, a name means a built-in scenario or is an example.
-  const namesOf = (patterns: readonly RegExp[]): string[] =>
-    isAuthorsFile(file.path)
-      ? matchesOf(isUnpublished ? [...patterns, QUOTED_NAMES] : patterns)
-      : [];
-  return [
-    ...namesOf(SCENARIO_NAMES)
-      .flatMap((list) => list.split(/[ ,]+/))
-      .map((name) => `content/scenarios/${name}.yaml`),
-    ...namesOf(EXERCISE_NAMES).map((name) => `content/exercises/${name}.yaml`),
-    ...matchesOf([IMPORTS])
-      .map((path) => posix.join(file.path, '..', path))
-      .flatMap((path) => [path, `${path}/index`]),
-    ...matchesOf(URLS).flatMap((url) => publicPathsOf(unescapeUrl(url), file.path, isUnpublished)),
-  ].map(keyOf);
+  return paths.filter((path) => isAuthorsFile(from) || path.startsWith('public/')).map(keyOf);
+}
+
+/** Returns the ways in which a URL can end if it leads to a file. */
+function urlEndingsOf(path: string): string[] {
+  if (path.startsWith('public/'))
+    return [path, path.replace(/(?<=\/.+)\/index\.html$/, '')].map((each) =>
+      each.slice('public'.length),
+    );
+  const { dir, name } = posix.parse(path);
+  return Object.entries(URL_PREFIXES).flatMap(([folder, prefixes]) =>
+    dir === `content/${folder}` ? prefixes.map((prefix) => prefix + name) : [],
+  );
+}
+
+/** Returns the `paths` whose URL a reader or a script can take from the text of the file `from`. */
+export function mentionedIn(
+  uses: readonly Use[],
+  from: string,
+  paths: readonly string[],
+): string[] {
+  const texts = uses.flatMap(([kind, value]) => (kind === 'text' ? [value] : []));
+  const text = normalizeUnicode(unescapeUrl(texts.join('\n')));
+  const starts = (isAuthorsFile(from) && text.match(COMPUTED_PATH)) || [];
+  const occurs = (ending: string): boolean =>
+    text
+      .split(ending)
+      .some(
+        (after, index, parts) =>
+          index > 0 && !PATH_BEFORE.test(parts[index - 1] ?? '') && !PATH_AFTER.test(after),
+      );
+  return paths
+    .filter((path) => isAuthorsFile(from) || path.startsWith('public/'))
+    .filter((path) =>
+      urlEndingsOf(normalizeUnicode(path)).some(
+        (ending) => occurs(ending) || starts.some((start) => ending.startsWith(start)),
+      ),
+    );
 }
 
 /** Returns the first `file:line` that contains the text. */
