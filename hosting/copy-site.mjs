@@ -3,7 +3,12 @@
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { listFiles, planDeployment, RECORD_FILE } from '../src/hosting/published-files.mjs';
+import {
+  listFiles,
+  planDeployment,
+  readRecord,
+  RECORD_FILE,
+} from '../src/hosting/published-files.mjs';
 
 /**
  * Deletes a file, and the folders that this leaves empty. The record keeps the top folder in use.
@@ -36,7 +41,7 @@ try {
   const { withdrawn, interimRecord, finalRecord } = planDeployment({
     site,
     existing: fs.existsSync(folder) ? listFiles(folder) : [],
-    record: fs.existsSync(recordFile) ? fs.readFileSync(recordFile, 'utf8') : '',
+    record: readRecord(folder),
     overwrite: values.overwrite,
   });
   fs.mkdirSync(folder, { recursive: true });

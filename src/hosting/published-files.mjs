@@ -1,7 +1,7 @@
 // Records which files a site has published, so that a deployment deletes and replaces no others.
 // This is plain JavaScript, because the scripts in `hosting` run on the system's own Node.
 import { createHash } from 'node:crypto';
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 
 /** The record is served with the site, so it has a hash of each path, which reveals no unlinked file. */
@@ -13,6 +13,40 @@ const entryFor = (path) =>
 
 /** @param {readonly string[]} paths */
 export const recordOf = (paths) => paths.map((path) => `${entryFor(path)}\n`).join('');
+
+/**
+ * What identifies a site: its URL, its name and the project's folder.
+ * @typedef {Partial<Record<(typeof IDENTITY_KEYS)[number], string | undefined>>} SiteIdentity
+ */
+const IDENTITY_KEYS = /** @type {const} */ (['url', 'name', 'folder']);
+
+/**
+ * Returns the lines of a record that say which site wrote it.
+ * @param {SiteIdentity} site
+ */
+export const identityOf = (site) =>
+  IDENTITY_KEYS.map((key) =>
+    site[key] ? `${key}:${entryFor(site[key].replace(/\/+$/, ''))}\n` : '',
+  ).join('');
+
+/**
+ * Compares two records by the first of `IDENTITY_KEYS` that both have.
+ * @param {string[]} records
+ */
+export function isSameSite(...records) {
+  const [first, second] =
+    IDENTITY_KEYS.map((key) =>
+      records.map((record) => record.split(/\s+/).find((line) => line.startsWith(`${key}:`))),
+    ).find((lines) => lines.every(Boolean)) ?? [];
+  return first !== undefined && first === second;
+}
+
+/**
+ * Reads a folder's record, or returns an empty string.
+ * @param {string} folder
+ */
+export const readRecord = (folder) =>
+  existsSync(join(folder, RECORD_FILE)) ? readFileSync(join(folder, RECORD_FILE), 'utf8') : '';
 
 /**
  * Lists a folder's files, without the record and a Git repository.
@@ -44,32 +78,39 @@ export const describeFiles = (paths) =>
   paths.slice(0, 5).join(', ') + (paths.length > 5 ? ` and ${paths.length - 5} more` : '');
 
 /**
- * Plans a deployment. Old assets stay, because open pages may still use them.
+ * Plans the deployment of `dist`. Old assets stay, because open pages may still use them.
  * @param {object} deployment
  * @param {readonly string[]} deployment.site the files to publish
  * @param {readonly string[]} deployment.existing the files at the destination
  * @param {string} deployment.record the destination's record, or an empty string
  * @param {boolean} deployment.overwrite true to replace files that the record does not list
- * @throws if the site would replace another owner's file
+ * @throws if the destination has another site, or the site would replace another owner's file
  */
 export function planDeployment({ site, existing, record, overwrite }) {
   if (!site.includes('index.html')) throw new Error('dist has no site. Run "npm run build" first.');
-  const others = new Set(unrecorded(existing, record));
-  const replaceable = existing.filter(
-    (path) => path !== RECORD_FILE && !path.startsWith('assets/'),
-  );
+  const builtIdentity = readRecord('dist').match(/^(?:url|name):.*\n/gm) ?? [];
+  const identity = builtIdentity.join('') + identityOf({ folder: realpathSync('.') });
+  const isOwn = isSameSite(record, identity);
+  if (record && !isOwn && !overwrite)
+    throw new Error(
+      'Nothing was changed, because the destination has a site with another URL, name or project folder. Choose another destination or, to replace the files that both sites have and delete none, add --overwrite.',
+    );
+  const others = new Set(unrecorded(existing, isOwn ? record : ''));
+  const own = existing.filter((path) => path !== RECORD_FILE && !others.has(path));
   // Windows and macOS ignore case.
   const taken = new Set(site.map((path) => path.toLowerCase()));
-  const clashes = replaceable.filter((path) => others.has(path) && taken.has(path.toLowerCase()));
+  const clashes = [...others].filter((path) => taken.has(path.toLowerCase()));
   if (clashes.length > 0 && !overwrite)
     throw new Error(
       `Nothing was changed, because the site would replace files that it has no record of publishing: ${describeFiles(clashes)}. Choose another destination or, to replace them, add --overwrite.`,
     );
   const current = new Set(site.map(entryFor));
+  const old = own.filter((path) => !current.has(entryFor(path)));
+  const oldAssets = old.filter((path) => path.startsWith('assets/'));
   return {
-    withdrawn: replaceable.filter((path) => !others.has(path) && !current.has(entryFor(path))),
+    withdrawn: old.filter((path) => !oldAssets.includes(path)),
     /** Write this first, so that an interrupted deployment can be repeated. */
-    interimRecord: `${record}\n${recordOf(site)}`,
-    finalRecord: recordOf(site),
+    interimRecord: identity + recordOf([...site, ...old]),
+    finalRecord: identity + recordOf([...site, ...oldAssets]),
   };
 }

@@ -1,7 +1,17 @@
-import { existsSync, promises as fs, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, promises as fs, realpathSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { describeFiles, listFiles, RECORD_FILE, recordOf, unrecorded } from './published-files.mjs';
+import {
+  describeFiles,
+  identityOf,
+  isSameSite,
+  listFiles,
+  readRecord,
+  RECORD_FILE,
+  recordOf,
+  unrecorded,
+  type SiteIdentity,
+} from './published-files.mjs';
 
 type Move = readonly [from: string, to: string];
 
@@ -54,17 +64,35 @@ async function moveAll(moves: readonly Move[], retryDelay: number): Promise<void
 /** Finder and Explorer write these files into any folder that they show. */
 const SYSTEM_FILE = /(?:^|\/)(?:\.DS_Store|\._[^/]*|Thumbs\.db|desktop\.ini)$/i;
 
-/** Throws if replacing the folder would delete a file that no build wrote. */
-export function rejectOtherFiles(siteFolder: string, projectRoot: string): void {
+const isOwnDist = (siteFolder: string, projectRoot: string): boolean =>
+  !existsSync(siteFolder)
+    ? resolve(siteFolder) === resolve(projectRoot, 'dist')
+    : realpathSync(siteFolder) === join(realpathSync(projectRoot), 'dist');
+
+/** Identifies the site in a build's record. The project's own `dist` is the same in any folder. */
+export const buildIdentityOf = (
+  siteFolder: string,
+  projectRoot: string,
+  site: SiteIdentity,
+): string =>
+  identityOf(
+    isOwnDist(siteFolder, projectRoot) ? site : { ...site, folder: realpathSync(projectRoot) },
+  );
+
+/** Throws if replacing the folder would delete a file that no build of this site wrote. */
+export function rejectOtherFiles(siteFolder: string, projectRoot: string, identity = ''): void {
   if (!existsSync(siteFolder)) return;
-  const recordFile = join(siteFolder, RECORD_FILE);
-  const hasRecord = existsSync(recordFile);
+  const record = readRecord(siteFolder);
+  const isOwn = isOwnDist(siteFolder, projectRoot);
   // Earlier releases kept no record, and emptied the project's own `dist` in every build.
-  const isOwnDist = realpathSync(siteFolder) === join(realpathSync(projectRoot), 'dist');
-  if (!hasRecord && isOwnDist && existsSync(join(siteFolder, 'index.html'))) return;
+  if (!record && isOwn && existsSync(join(siteFolder, 'index.html'))) return;
+  if (record && !isOwn && !isSameSite(record, identity))
+    throw new Error(
+      `${siteFolder} was not replaced, because it has a site with another URL, name or project folder. Build into another folder, or empty this one.`,
+    );
   const others = unrecorded(
     listFiles(siteFolder).filter((path) => !SYSTEM_FILE.test(path)),
-    hasRecord ? readFileSync(recordFile, 'utf8') : '',
+    record,
   );
   if (others.length === 0) return;
   throw new Error(
@@ -74,6 +102,7 @@ export function rejectOtherFiles(siteFolder: string, projectRoot: string): void 
 
 /**
  * Replaces the previous site with a completed build. Keeps `.git`, for authors who publish from it.
+ * @param identity the lines of the record that identify the site
  * @param retryDelay the first wait for a locked file, in milliseconds
  * @throws with the previous site intact, if the build is missing, one folder contains the other or
  *   a file stays locked
@@ -81,6 +110,7 @@ export function rejectOtherFiles(siteFolder: string, projectRoot: string): void 
 export async function replaceSiteWithNewBuild(
   buildFolder: string,
   siteFolder: string,
+  identity = '',
   retryDelay = 100,
 ): Promise<void> {
   if (!existsSync(join(buildFolder, 'index.html'))) {
@@ -92,7 +122,7 @@ export async function replaceSiteWithNewBuild(
   if (realBuildPath.startsWith(realSitePath) || realSitePath.startsWith(realBuildPath)) {
     throw new Error(`Cannot replace ${siteFolder} with ${buildFolder}: one contains the other.`);
   }
-  await fs.writeFile(join(buildFolder, RECORD_FILE), recordOf(listFiles(buildFolder)));
+  await fs.writeFile(join(buildFolder, RECORD_FILE), identity + recordOf(listFiles(buildFolder)));
   const oldSite = await fs.mkdtemp(`${resolve(buildFolder)}-old-`);
   await moveAll(
     [

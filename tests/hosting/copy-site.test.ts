@@ -1,14 +1,19 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { listFiles, RECORD_FILE } from '../../src/hosting/published-files.mjs';
+import {
+  identityOf,
+  listFiles,
+  RECORD_FILE,
+  type SiteIdentity,
+} from '../../src/hosting/published-files.mjs';
 import { createTempContent } from '../authoring/support/content.ts';
 
-function projectWith(files: Record<string, string>) {
+function projectWith(files: Record<string, string>, destination = 'www') {
   const { root } = createTempContent({ 'dist/index.html': 'ours', ...files });
   const deploy = (...options: string[]) =>
-    spawnSync(process.execPath, [resolve('hosting/copy-site.mjs'), 'www', ...options], {
+    spawnSync(process.execPath, [resolve('hosting/copy-site.mjs'), destination, ...options], {
       cwd: root,
       encoding: 'utf8',
     });
@@ -36,6 +41,56 @@ test('another site’s file is replaced only with --overwrite', () => {
   expect(deploy('--overwrite').status).toBe(0);
   expect(readFileSync(join(www, 'index.html'), 'utf8')).toBe('ours');
   expect(listFiles(www)).toEqual(['about.html', 'index.html']);
+});
+
+/** Deploys one project, and returns a second project with the same destination. */
+function secondProject(first: SiteIdentity, second: SiteIdentity) {
+  const record = `dist/${RECORD_FILE}`;
+  const { www, deploy } = projectWith({ [record]: identityOf(first), 'dist/first.html': '' });
+  deploy();
+  return { ...projectWith({ [record]: identityOf(second) }, www), www };
+}
+
+test.each([
+  [
+    { url: 'https://a.test/', name: 'A' },
+    { url: 'https://b.test/', name: 'A' },
+  ],
+  [{ name: 'A' }, { name: 'B' }],
+  [{}, {}],
+])('the files of the site %j are never deleted by the site %j', (first, second) => {
+  const { www, deploy } = secondProject(first, second);
+  expect([deploy(), deploy('--overwrite'), deploy()].map(({ status }) => status)).toEqual([
+    1, 0, 0,
+  ]);
+  expect(listFiles(www)).toEqual(['first.html', 'index.html']);
+});
+
+test.each([
+  [
+    { url: 'https://a.test/', name: 'A' },
+    { url: 'https://a.test', name: 'B' },
+  ],
+  [{ name: 'A' }, { url: 'https://a.test/', name: 'A' }],
+])('%j and %j are the same site', (first, second) => {
+  const { www, deploy } = secondProject(first, second);
+  expect(deploy().status).toBe(0);
+  expect(listFiles(www)).toEqual(['index.html']);
+});
+
+test('an old asset can return, but another owner’s asset is not replaced', () => {
+  const { root, www, deploy } = projectWith({
+    'dist/assets/old.js': '',
+    'www/assets/logo.png': 'theirs',
+  });
+  deploy();
+  rmSync(join(root, 'dist/assets/old.js'));
+  deploy();
+  writeFileSync(join(root, 'dist/assets/old.js'), '');
+  expect(deploy().status).toBe(0);
+  writeFileSync(join(root, 'dist/assets/logo.png'), 'ours');
+  expect(deploy().status).toBe(1);
+  expect(readFileSync(join(www, 'assets/logo.png'), 'utf8')).toBe('theirs');
 });
 
 test('a missing build does not withdraw the site', () => {

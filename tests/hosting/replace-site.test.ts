@@ -12,7 +12,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { hostingIntegration } from '../../src/hosting/index.ts';
-import { rejectOtherFiles, replaceSiteWithNewBuild } from '../../src/hosting/replace-site.ts';
+import {
+  buildIdentityOf,
+  rejectOtherFiles,
+  replaceSiteWithNewBuild,
+} from '../../src/hosting/replace-site.ts';
 
 function newFolder(): string {
   const root = mkdtempSync(join(tmpdir(), 'site-'));
@@ -49,7 +53,7 @@ test.each([0, 3])(
   async (refusals) => {
     const { root, built, site } = oldSiteAndBuild();
     lock(join(site, 'index.html'), refusals);
-    await replaceSiteWithNewBuild(built, site, 0);
+    await replaceSiteWithNewBuild(built, site, '', 0);
     expect(readdirSync(site).sort()).toEqual([
       '.git',
       '.published-files',
@@ -67,7 +71,7 @@ test.each(['site', 'built'] as const)(
     const folders = oldSiteAndBuild();
     const file = join(folders[name], 'index.html');
     lock(file, Infinity);
-    await expect(replaceSiteWithNewBuild(folders.built, folders.site, 0)).rejects.toThrow(file);
+    await expect(replaceSiteWithNewBuild(folders.built, folders.site, '', 0)).rejects.toThrow(file);
     expect(readdirSync(folders.site).sort()).toEqual(['.git', 'gone.html', 'index.html']);
     expect(readFileSync(join(folders.site, 'index.html'), 'utf8')).toBe('old');
   },
@@ -96,6 +100,17 @@ test('a file that no build wrote stops the next build from replacing the folder'
   expect(() => rejectOtherFiles(site, root)).not.toThrow();
   writeFileSync(join(site, 'CNAME'), '');
   expect(() => rejectOtherFiles(site, root)).toThrow('CNAME');
+});
+
+test('after a change of URL, only the project’s own dist is replaced', async () => {
+  const { root, built, site } = oldSiteAndBuild();
+  const [before, after] = ['https://a.test/', 'https://b.test/'].map((url) =>
+    buildIdentityOf(site, root, { url }),
+  );
+  await replaceSiteWithNewBuild(built, site, before);
+  expect(() => rejectOtherFiles(site, root, after)).not.toThrow();
+  expect(() => rejectOtherFiles(site, newFolder(), before)).not.toThrow();
+  expect(() => rejectOtherFiles(site, newFolder(), after)).toThrow(site);
 });
 
 test('without a record, only the project’s own dist is replaced', () => {

@@ -5,13 +5,14 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { cacheControlHeaderFor } from '../../src/hosting/headers.ts';
-import { RECORD_FILE, recordOf } from '../../src/hosting/published-files.mjs';
+import { identityOf, RECORD_FILE, recordOf } from '../../src/hosting/published-files.mjs';
 import { runWithStubbedProgram } from './support/stub-program.ts';
 
 /** The objects in the bucket. The stand-in for `aws` serves only their keys and the record. */
 interface Bucket {
   readonly keys: readonly string[];
   readonly published: readonly string[];
+  readonly name?: string;
 }
 
 /** Uploads a site that has these pages, and returns the lines that the stand-in for `aws` prints. */
@@ -22,7 +23,11 @@ function upload(pages: readonly string[], stub: string, bucket?: Bucket): string
     writeFileSync(join(root, 'dist', page, 'index.html'), '');
   }
   writeFileSync(join(root, 'keys'), JSON.stringify(bucket ? [RECORD_FILE, ...bucket.keys] : null));
-  writeFileSync(join(root, 'record'), recordOf(bucket?.published ?? []));
+  writeFileSync(join(root, 'dist', RECORD_FILE), identityOf({ name: 'Ours' }));
+  writeFileSync(
+    join(root, 'record'),
+    identityOf({ name: bucket?.name ?? 'Ours' }) + recordOf(bucket?.published ?? []),
+  );
   const aws = `case "$2 $3" in list-objects-v2*) cat keys;; "cp s3:"*) cp record "$4";; *) ${stub};; esac`;
   const command = ['bash', '-c', 'cd "$0" && bash "$1" bucket', root, resolve('hosting/s3.sh')];
   try {
@@ -94,10 +99,11 @@ test('only the pages that the site published and has withdrawn are deleted', () 
   ).toEqual(['s3 rm s3://bucket/old page/index.html']);
 });
 
-test('the upload stops at a bucket that holds another site', () => {
-  expect(() => upload([], 'exit 1', { keys: ['index.html'], published: [] })).toThrow(
-    '--overwrite',
-  );
+test.each([
+  { keys: ['index.html'], published: [] },
+  { keys: ['about.html'], published: ['about.html'], name: 'Theirs' },
+])('the upload stops at a bucket that holds another site’s $keys', (bucket) => {
+  expect(() => upload([], 'exit 1', bucket)).toThrow('--overwrite');
 });
 
 test('an old URL that looks like a file gets an object that redirects to its folder', () => {

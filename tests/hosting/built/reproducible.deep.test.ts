@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
+import { RECORD_FILE } from '../../../src/hosting/published-files.mjs';
 import { readSiteFiles } from '../../../src/hosting/site-files.ts';
 import { dist } from '../support/dist.ts';
 
@@ -23,8 +24,9 @@ test('a second build in another time zone and without a cache is byte-identical'
   const firstFiles = readSiteFiles(dist);
   const secondFiles = readSiteFiles(secondBuildFolder);
   expect(secondFiles.map(({ path }) => path)).toEqual(firstFiles.map(({ path }) => path));
+  // Outside `dist`, the record also identifies the project folder.
   const different = secondFiles.filter(
-    ({ bytes }, index) => !firstFiles[index]?.bytes.equals(bytes),
+    ({ path, bytes }, index) => path !== RECORD_FILE && !firstFiles[index]?.bytes.equals(bytes),
   );
   expect(different.map(({ path }) => path)).toEqual([]);
 }, 300_000);
