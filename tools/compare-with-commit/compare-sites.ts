@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listFiles } from '../../src/hosting/published-files.mjs';
 import { firstDifference, type Comparison } from './first-difference.ts';
 
 /** The files of a built site, grouped by path with the content hashes removed. */
 type Site = ReadonlyMap<string, readonly Buffer[]>;
 
 function readSite(dist: string): Site {
-  const names = readdirSync(dist, { recursive: true, encoding: 'utf8' })
-    .filter((name) => statSync(join(dist, name)).isFile())
-    .toSorted();
+  // This leaves out the record of published files, which changes with every hashed name.
+  const names = listFiles(dist);
   const files = names.map((name) => [maskHashes(name), readFileSync(join(dist, name))] as const);
   return new Map(
     [...Map.groupBy(files, ([name]) => name)].map(([name, group]) => [
