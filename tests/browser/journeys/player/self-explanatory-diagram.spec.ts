@@ -70,6 +70,6 @@ test('The diagram of a healthy cluster shows nothing in red and explains its sym
   expect(await layoutOf(answers)).toEqual(layout);
 
   await correct.press('Enter');
-  expect(await verdictOf(correct)).toBe('"Correct guess"');
-  expect(await verdictOf(guess)).toBe('none');
+  expect(await verdictOf(correct)).toBe('"Correct answer"');
+  expect(await verdictOf(guess)).toBe('"Your guess"');
 });
