@@ -44,3 +44,15 @@ test('isMissingArticleLink matches only the page of an article that does not exi
   const urls = ['/articles/gone/#one', '/articles/a/#one', '/articles/files/a.pdf', '/archive/'];
   expect(urls.filter((url) => isMissingArticleLink(url, content))).toEqual(['/articles/gone/#one']);
 });
+
+test('a link can lead to a folder in "public" that has an index.html', () => {
+  const content = createTempContent({
+    'content/articles/a.md': articleSource('[1](/demo/#top)\n[2](/demo)\n[3](/files/)'),
+    'public/demo/index.html': '<p>Demo</p>',
+    'public/files/a.txt': 'A',
+  });
+  expect(checkContent(content)).toMatchObject([
+    { line: 9, message: expect.stringContaining('use "/demo/"') },
+    { line: 10, missingPage: '/files/' },
+  ]);
+});

@@ -188,7 +188,7 @@ function explainBrokenAnchor(
 function explainBrokenPath(
   path: string,
   from: LinkedArticle,
-  { articles, day, pages, messageCache }: LinkIndex,
+  { articles, day, pages, files, messageCache }: LinkIndex,
 ): BrokenLink | undefined {
   if (pages.has(path)) {
     const slug = articleSlugOfUrl(path);
@@ -203,7 +203,10 @@ function explainBrokenPath(
         }
       : undefined;
   }
-  if (pages.has(`${path}/`)) return { message: `page URLs must end with a slash; use "${path}/"` };
+  const hasIndexFile = (folder: string) => files?.includes(normalizeUnicode(`${folder}index.html`));
+  if (path.endsWith('/') && hasIndexFile(path)) return undefined;
+  if (pages.has(`${path}/`) || hasIndexFile(`${path}/`))
+    return { message: `page URLs must end with a slash; use "${path}/"` };
   const message = messageCache.get(path) ?? explainMissingPage(path, [...pages.keys()]);
   messageCache.set(path, message);
   return { message, missingPage: path };
