@@ -22,9 +22,9 @@ try:
   ]);
 });
 
-test('a refused action in <Do> or <Show> is a warning', () => {
+test('a refused action is an error in <Do>, and a warning in <Show>', () => {
   expect(problemsForTag('<Do action="power-on NODE1">on</Do>')).toEqual([
-    'a.mdx:8:10: warning: "power-on NODE1" has no effect at the start of the run. NODE1 is already on. Change or remove this action.',
+    'a.mdx:8:10: "power-on NODE1" has no effect at the start of the run. NODE1 is already on. Change or remove this action.',
   ]);
   expect(problemsForTag('<Show do="0s cut private, 1m cut private" />')).toEqual([
     expect.stringContaining('a.mdx:8:12: warning: "cut private" has no effect at 1m'),

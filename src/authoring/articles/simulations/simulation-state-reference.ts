@@ -54,7 +54,7 @@ export interface SimulationStateReference extends ScriptedRunReference {
 }
 
 /** Splits `0s hang SQL1, 8s wake SQL1` into its timed actions. */
-const timedActionsOf = (text: string | undefined): string[] => text?.split(/,\s+/) ?? [];
+export const timedActionsOf = (text: string | undefined): string[] => text?.split(/,\s+/) ?? [];
 
 function runOf(state: SimulationStateReference): NarratedRun {
   if (state.run !== undefined) return executeReferencedRun(state).run;
@@ -146,10 +146,13 @@ export function refusedActionProblems({ attributes }: MdxComponentUsage, plan: P
   const { location } = attribute;
   try {
     const { execution } = runTimedActions(plan, timedActions);
+    // A button whose action is refused does not do what its words say.
+    const isWarning = !action || execution.refusals.length === 0;
     return describeRefusedActions(execution).map(({ message }) => ({
       ...location,
       message,
-      isWarning: true,
+      isWarning,
+      canPreview: true,
     }));
   } catch (error) {
     if (!(error instanceof RunLimitError)) throw error;
