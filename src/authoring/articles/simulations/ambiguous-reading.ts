@@ -1,27 +1,75 @@
-import { ActionError, parseAction } from '#model';
-import { catchErrorMessage, type Problem } from '../../problems.ts';
+import { ActionError, DurationError, RunLimitError, type Plan, type ScriptedRun } from '#model';
+import { RUN_METRIC_NAMES, runMetricForDisplay } from '#presentation';
+import type { Problem } from '../../problems.ts';
 import { SIMULATION_COMPONENTS } from '../components.ts';
 import type { MdxComponentUsage } from '../mdx-component-usages.ts';
 import type { ArticleSimulations } from './simulation-checks.ts';
 import { idOfSimulation } from './simulation-plan.ts';
-import { startsWithAction } from './run-reference.ts';
+import { timedActionsOf } from './simulation-state-reference.ts';
+import { runTimedActions, startsWithAction } from './run-reference.ts';
+import { parseTimeAfterFirstAction } from './static-figures.ts';
 
-/** Reports each `<Reading>` that uses the default run although the `<Do>` beside it plays another. */
+type PlayedRun = Pick<ScriptedRun, 'do'> & { readonly id?: string };
+
+/** Returns the cue in a reading's paragraph, or else the last one before it in its section. */
+function cueOf(
+  reading: MdxComponentUsage,
+  uses: readonly MdxComponentUsage[],
+): MdxComponentUsage | undefined {
+  const isCue = ({ component, section }: MdxComponentUsage): boolean =>
+    (component === 'Do' || component === 'Show') && section === reading.section;
+  const isBeside = (use: MdxComponentUsage): boolean =>
+    isCue(use) && use.paragraph !== undefined && use.paragraph === reading.paragraph;
+  const earlier = uses.slice(0, uses.indexOf(reading));
+  return earlier.findLast(isBeside) ?? uses.find(isBeside) ?? earlier.findLast(isCue);
+}
+
+function runOfCue(
+  { attributes: { run, action, do: actions } }: MdxComponentUsage,
+  plan: Plan,
+  defaultRun: ScriptedRun,
+): PlayedRun | undefined {
+  const { tries } = plan.scenario;
+  if (run) return tries.find(({ id }) => id === run.value);
+  if (!action) return actions && { do: timedActionsOf(actions.value) };
+  const isPlayed = (each: ScriptedRun): boolean =>
+    (each === defaultRun || each.do.length === 1) && startsWithAction(plan, each, action.value);
+  return [defaultRun, ...tries].find(isPlayed) ?? { do: [`0s ${action.value}`] };
+}
+
+/** Returns a reading's value in each run, or nothing if another check reports a mistake. */
+function valuesIn(
+  runs: readonly PlayedRun[],
+  { attributes: { of, at } }: MdxComponentUsage,
+  plan: Plan,
+): string[] {
+  const name = RUN_METRIC_NAMES.find((each) => each === of?.value);
+  if (!name) return [];
+  try {
+    const after = at && parseTimeAfterFirstAction(at.value);
+    return runs.map((run) => runMetricForDisplay(name, runTimedActions(plan, run.do), after).text);
+  } catch (error) {
+    if ([ActionError, DurationError, RunLimitError].some((kind) => error instanceof kind))
+      return [];
+    throw error;
+  }
+}
+
+/** Reports each `<Reading>` that uses the default run although its cue plays a run with another value. */
 export function ambiguousReadingProblems(
   uses: readonly MdxComponentUsage[],
   { plans }: ArticleSimulations,
 ): Problem[] {
   const simulationOf = ({ attributes }: MdxComponentUsage): string =>
     attributes['simulation']?.value ?? [...plans.keys()][0] ?? '';
-  return uses.flatMap((reading, index) => {
-    const { component, attributes, paragraph, location } = reading;
-    if (component !== 'Reading' || !paragraph || attributes['run'] || attributes['scenario'])
-      return [];
+  return uses.flatMap((reading) => {
+    const { component, attributes, location } = reading;
+    if (component !== 'Reading' || attributes['run'] || attributes['scenario']) return [];
     const id = simulationOf(reading);
-    const isBeside = (use: MdxComponentUsage): boolean =>
-      use.component === 'Do' && use.paragraph === paragraph;
-    const button = uses.slice(0, index).findLast(isBeside) ?? uses.find(isBeside);
-    if (!button || simulationOf(button) !== id) return [];
+    const cue = cueOf(
+      reading,
+      uses.filter((use) => simulationOf(use) === id),
+    );
     const simulation = uses.find(
       (use) => SIMULATION_COMPONENTS.includes(use.component) && idOfSimulation(use)?.value === id,
     );
@@ -29,21 +77,15 @@ export function ambiguousReadingProblems(
     const tries = plan?.scenario.tries ?? [];
     const defaultRun =
       tries.find((run) => run.id === simulation?.attributes['run']?.value) ?? tries[0];
-    const { run, action } = button.attributes;
-    if (!plan || !defaultRun || !action) return [];
-    const buttonRuns = tries.filter((each) =>
-      run ? each.id === run.value : startsWithAction(plan, each, action.value),
-    );
-    // Other checks report an unknown run or action.
-    const isInvalid = run
-      ? buttonRuns.length === 0
-      : catchErrorMessage(() => parseAction(plan, action.value), ActionError);
-    if (isInvalid || buttonRuns.includes(defaultRun)) return [];
-    const [buttonRun] = buttonRuns;
-    const fix = buttonRun
-      ? `add run="${buttonRun.id}" or run="${defaultRun.id}" to <Reading>`
-      : `add a "try" entry for that action to the scenario and name it in "run", or add run="${defaultRun.id}" to <Reading>`;
-    const message = `<Reading> uses the default run ("${defaultRun.id}"), but the <Do> beside it plays "${buttonRun?.id ?? action.value}"; ${fix}`;
+    if (!cue || !plan || !defaultRun) return [];
+    const cueRun = runOfCue(cue, plan, defaultRun);
+    if (!cueRun || cueRun === defaultRun) return [];
+    const [shown, played] = valuesIn([defaultRun, cueRun], reading, plan);
+    if (shown === played) return [];
+    const fix = cueRun.id
+      ? `add run="${cueRun.id}" or run="${defaultRun.id}" to <Reading>`
+      : `add a "try" entry for that run to the scenario and name it in "run", or add run="${defaultRun.id}" to <Reading>`;
+    const message = `<Reading> uses the default run ("${defaultRun.id}"), but the <${cue.component}> on line ${cue.location.line} plays "${cueRun.id ?? cueRun.do.join(', ')}", which has another result; ${fix}`;
     return [{ ...location, message, canPreview: true }];
   });
 }
