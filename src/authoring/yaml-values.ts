@@ -1,4 +1,5 @@
 import { LineCounter, parseDocument, visit } from 'yaml';
+import { hasComment } from './articles/text/comments.ts';
 import {
   listFilesRecursively,
   readContentFile,
@@ -31,7 +32,7 @@ function explainAccidentalEscape(source: string): string | undefined {
 }
 
 function explainMarkupComment(value: string): string | undefined {
-  if (!/<!--|\{\/\*/.test(value.replaceAll(/`[^`]*`/g, ''))) return undefined;
+  if (!hasComment(value)) return undefined;
   return 'a comment inside a YAML value would be published; move it to a line that starts with "# "';
 }
 

@@ -35,6 +35,7 @@ describe.each(['a.md', 'a.mdx'])('in %s', (path) => {
     ['*.log and E00*.jrs', '*'],
     ['*.log and SG*old', '*'],
     ['*.*', '*'],
+    ['f(*, a) or f(a,*)', '*'],
     ['10.0.*.*', '*'],
     ['/var/*/logs/*', '*'],
     ['Get-*Cluster*', '*'],

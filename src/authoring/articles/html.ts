@@ -11,7 +11,11 @@ export interface Tag {
 }
 
 const ATTRIBUTE = /([^\s=>"'/]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+)))?/g;
-const TAG = /<(\/?)([a-z][\w-]*)((?:"[^"]*"|'[^']*'|[^"'>])*)>/gi;
+/** A tag that lacks its closing quote or ">" takes up the rest of the HTML, as it does in a browser. */
+const TAG = /<(\/?)([a-z][\w-]*)((?:"[^"]*"|'[^']*'|[^"'>])*)(?:>|"[^"]*$|$)/gi;
+/** Matches a comment, or the content of an element that cannot contain tags. */
+const NOT_MARKUP =
+  /<!--[\s\S]*?(?:-->|$)|(?<=<(script|style|textarea)\b[^<>]*>)[\s\S]*?(?=<\/\1)/gi;
 
 /** Parses the attributes of an HTML tag into a map with lower-case keys. */
 export function parseHtmlAttributes(tag: string): ReadonlyMap<string, string> {
@@ -23,10 +27,10 @@ export function parseHtmlAttributes(tag: string): ReadonlyMap<string, string> {
   );
 }
 
-/** Returns the tags in a raw HTML node with their positions, ignoring comments. */
+/** Returns the tags in a raw HTML node with their positions. */
 function parseHtmlTags({ value = '', position }: MdxNode): Tag[] {
   const { line = 1, column = 1 } = position?.start ?? {};
-  const text = value.replace(/<!--[\s\S]*?(?:-->|$)/g, (comment) => comment.replace(/[^\n]/g, ' '));
+  const text = value.replace(NOT_MARKUP, (ignored) => ignored.replace(/[^\n]/g, ' '));
   return [...text.matchAll(TAG)].map(({ index, 1: slash, 2: name = '', 3: rest = '' }) => {
     const linesBefore = text.slice(0, index).split('\n');
     const offsetInLine = (linesBefore.at(-1) ?? '').length;
@@ -61,16 +65,16 @@ export function findOpeningTags(node: MdxNode): Tag[] {
   return [{ name, writtenName: name, isClosing: false, attributes: new Map(attributes), position }];
 }
 
-/** Returns the first opening tag with this name that is never closed. */
-export function findUnclosedTag(tree: MdxNode, name: string): Tag | undefined {
+/** Returns the opening tags in raw HTML that are never closed. */
+export function findUnclosedTags(tree: MdxNode): Tag[] {
   const htmlNodes = [...walk(tree)].filter(({ type }) => type === 'html');
-  const tags = htmlNodes.flatMap(parseHtmlTags).filter((tag) => tag.name === name);
   const open: Tag[] = [];
-  for (const tag of tags) {
-    if (tag.isClosing) open.pop();
-    else open.push(tag);
+  for (const tag of htmlNodes.flatMap(parseHtmlTags)) {
+    const index = open.findLastIndex(({ name }) => name === tag.name);
+    if (!tag.isClosing) open.push(tag);
+    else if (index !== -1) open.splice(index, 1);
   }
-  return open[0];
+  return open;
 }
 
 /** Returns the anchors that the author defined in HTML, such as `<span id="…">`. */

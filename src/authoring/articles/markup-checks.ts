@@ -1,11 +1,10 @@
-import { markdownToHast, type HastNode } from 'satteri';
 import { didYouMean } from '#model/schema';
-import { stripFrontMatter } from '../front-matter.ts';
 import type { Problem } from '../problems.ts';
-import { findUnclosedTag } from './html.ts';
-import { locationOfNode, walk, plainTextOfNode, type MdxNode } from './mdx.ts';
+import { findUnclosedTags } from './html.ts';
+import { isJsxElement, locationOfNode, walk, plainTextOfNode, type MdxNode } from './mdx.ts';
 import { ADMONITION_NAMES, admonitionStyleOf } from './text/admonitions.ts';
-import { parserOptions } from './text/syntax.ts';
+import { hasComment } from './text/comments.ts';
+import { needsClosingTag } from './text/unknown-tag.ts';
 import type { ArticleFile } from './types.ts';
 
 const NOTE_SYNTAXES = [/^\[!([\w-]+)/, /^:::+ *([\w-]+)/, /^(?:!!!|\?\?\?\+?) +([\w-]+)/];
@@ -72,32 +71,26 @@ export const commentProblems = (file: ArticleFile): Problem[] =>
     canPreview: true,
   }));
 
-/** Matches the elements whose content is not displayed as text, or only on request. */
-const HIDING_TAG =
-  /<(?:audio|canvas|details|dialog|iframe|noscript|object|script|select|style|svg|template|textarea|title|video|xmp)\b/i;
-/** A marker appended to an article to test whether the end of the text is visible. */
-const END_MARKER = '\uE002';
-
-function elementsAroundMarker(node: HastNode): string[] | undefined {
-  if ('value' in node) return String(node.value).includes(END_MARKER) ? [] : undefined;
-  if (!('children' in node)) return undefined;
-  const found = node.children.map(elementsAroundMarker).find((names) => names !== undefined);
-  return found && node.type === 'element' ? [node.tagName, ...found] : found;
+/** Reports the comments in attributes and in the titles of images and links, where they are only text. */
+export function commentInValueProblems(file: ArticleFile, tree: MdxNode): Problem[] {
+  const message =
+    'a comment inside an attribute, a title or alternative text would be published; move it to a line of its own';
+  return [...walk(tree)].flatMap((node) => {
+    const attributes = isJsxElement(node) ? (node.attributes ?? []) : [];
+    return [...attributes, ...[node.title, node.alt].map((value) => ({ ...node, value }))]
+      .filter(({ value }) => typeof value === 'string' && hasComment(value))
+      .map((place) => ({ ...locationOfNode(file, place), message, canPreview: true }));
+  });
 }
 
-/** Reports an unclosed element that hides the rest of a Markdown article. */
+/** Reports the unclosed elements of a Markdown article, which hide or restyle the text after them. */
 export function unclosedTagProblems(file: ArticleFile, tree: MdxNode): Problem[] {
-  if (file.format !== 'md' || !HIDING_TAG.test(file.text)) return [];
-  const text = `${stripFrontMatter(file.text)}\n\n${END_MARKER}\n`;
-  const names = elementsAroundMarker(
-    markdownToHast(text, parserOptions({ frontmatter: false, rawHtml: true })),
-  );
-  const name = names?.find((each) => HIDING_TAG.test(`<${each}`));
-  if (name === undefined || file.commentErrors.length > 0) return [];
-  const unclosedNode = findUnclosedTag(tree, name);
-  // An unclosed tag on the last line is harmless if there are no footnotes for it to hide.
-  const linesBelow = file.text.split('\n').slice(unclosedNode?.position?.start.line);
-  if (linesBelow.join('').trim() === '' && !file.text.includes('[^')) return [];
-  const message = `<${name}> is not closed, so it hides the rest of the article; close it with </${name}>, or put a placeholder in backticks`;
-  return [{ ...locationOfNode(file, unclosedNode ?? {}), message, canPreview: true }];
+  if (file.commentErrors.length > 0) return [];
+  return findUnclosedTags(tree)
+    .filter(({ name }) => needsClosingTag(name))
+    .map((tag) => ({
+      ...locationOfNode(file, tag),
+      message: `<${tag.writtenName}> is not closed; close it with </${tag.writtenName}>, or put a placeholder in backticks`,
+      canPreview: true,
+    }));
 }

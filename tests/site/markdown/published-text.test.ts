@@ -43,6 +43,11 @@ describe.each([ARTICLE, MDX_ARTICLE, PAGE])('in %s', (path) => {
     '[//]: # (secret)',
     'One.\n[//]: # (a (very) secret note)',
     '[comment]: <> (secret)',
+    'One.\n[todo]: # (secret)',
+    'One.\n[to do]: # "secret"',
+    '[TODO]: <> (secret check (twice) this)',
+    '<!-- A -> secret --> One.',
+    '<!-- A -> B\n\nsecret -->',
     '- One.\n\n    [note]: # "secret"',
     '[^a]: A secret.[^b]\n\n    Another [secret][c].\n\n[^b]: secret too\n\n[c]: https://secret.example/',
     '[used]\n\n[used]: https://a.example/\n[used]: https://secret.example/',
@@ -61,6 +66,8 @@ describe.each([ARTICLE, MDX_ARTICLE, PAGE])('in %s', (path) => {
     '`<!-- kept -->` and `{/* kept */}`',
     '<!-- a -->\n\n```text\n<!-- kept -->\n[//]: # (kept)\n```',
     'One \\<!-- kept -->',
+    '[top]\n\n[top]: # "kept"',
+    'The value of votes[0]: # of kept nodes.',
     'One.[^a]\n\n[^A]: See [this][b].\n\n[b]: https://kept.example/',
   ])('%j is not a comment', async (text) => {
     expect(problemsIn(path, text)).toEqual([]);
@@ -72,6 +79,8 @@ describe.each([ARTICLE, MDX_ARTICLE, PAGE])('in %s', (path) => {
   test.each([
     [String.raw`Use \\HUB1\FSW now.`, String.raw`Use \\HUB1\FSW now.`],
     ['Wait 5~10 s or 20s~30s.', 'Wait 5~10 s or 20s~30s.'],
+    ['Compare COUNT(*) with COUNT(*) now.', 'Compare COUNT(*) with COUNT(*) now.'],
+    ['*Run COUNT(*) on a[*] and b[*]* now.', 'Run COUNT(*) on a[*] and b[*]'],
     ['It is 2*3*4, or *about* 24.', 'It is 2*3*4, or '],
   ])('%s is published as typed', async (text, shown) => {
     expect(problemsIn(path, text)).toEqual([]);
@@ -82,6 +91,13 @@ describe.each([ARTICLE, MDX_ARTICLE, PAGE])('in %s', (path) => {
   test.each([
     '<!-- check the order ->\n\n## Rolling back\n\n<!-- add a screenshot -->',
     '<!-- check the order ->\n\nNODE1 --> NODE2',
+    '<!-- check order -> Remove the update.\n\n## Rolling back\n\nNODE1 --> NODE2 is the order.',
+    '<!-- check order -> Remove the update.\nNODE1 --> NODE2 is the order.',
+    '<!-- check order\n\nNODE1 --> NODE2 is the order.',
+    '[todo]: # check the order',
+    '[One](https://a.example/ "Two. <!-- secret -->")',
+    '<div hidden>Withdrawn.</div>',
+    'Run ping <a> and then <b> now.',
     'Patch it. <!-- check the order ->',
     '<!–– check the order ––>',
     '{/* check the order *}\n\nLost.\n\n{/* add a screenshot */}',
@@ -95,9 +111,23 @@ describe.each([ARTICLE, MDX_ARTICLE, PAGE])('in %s', (path) => {
     expect(firstErrorLineIn(path, `${text}\n\nAfter.`)).toBe(8);
   });
 
+  test('an asterisk in quotes does not start italics', async () => {
+    const { page } = await publish(path, 'Type "*" or "*" now.');
+    expect(page).toMatch(/Type .{1,2}\*.{1,2} or .{1,2}\*.{1,2} now/);
+  });
+
   test('a comment does not change the line of a later error', () => {
     expect(firstErrorLineIn(path, '<!-- a\nb -->\n\n[^a]: One\n    two.\n\n[c](/gone/)')).toBe(14);
   });
+});
+
+test.each([
+  ['<!-- secret -->', 8],
+  ['{/* secret */}', 8],
+  ['`<!-- kept -->`', undefined],
+])('%s in a caption gives an error on line %s', (comment, line) => {
+  const text = `<Simulation scenario="scc-two-nodes" caption="Two. ${comment}" />`;
+  expect(firstErrorLineIn(MDX_ARTICLE, text)).toBe(line);
 });
 
 test('a comment still separates two lists, and leaves the anchor of its heading unchanged', async () => {

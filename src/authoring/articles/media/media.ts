@@ -7,6 +7,7 @@ import { findOpeningTags } from '../html.ts';
 import { explainInvalidImageFile } from './image-files.ts';
 import { locationOfNode, referencedLabelsIn, walk, type MdxNode } from '../mdx.ts';
 import { scriptCautionFor } from '../links/site-files.ts';
+import { VOID_ELEMENT } from '../text/mask-code.ts';
 import type { ArticleFile } from '../types.ts';
 
 type ProblemMessage = Pick<Problem, 'message' | 'isWarning' | 'canPreview'>;
@@ -78,7 +79,7 @@ function imageMessages(url: string, file: ArticleFile, { root }: ContentFolder):
   return message === undefined ? [] : [{ message }];
 }
 
-/** Checks the `src` of an image, embedded media and `style` attributes. */
+/** Checks the `src` of an image, embedded media, and the `hidden` and `style` attributes. */
 function elementMessages(
   name: string,
   attributes: ReadonlyMap<string, string>,
@@ -90,7 +91,14 @@ function elementMessages(
   if (name === 'img' && src !== undefined) messages.push(...imageMessages(src, file, content));
   if (/^(?:iframe|video|audio|source|embed|object|script)$/.test(name))
     messages.push(...embedMessages(name, src, content));
-  const style = /^[A-Z]/.test(name) ? undefined : attributes.get('style');
+  if (/^[A-Z]/.test(name)) return messages;
+  const canHideText = !VOID_ELEMENT.test(name) && !/^(?:audio|svg)$/.test(name);
+  if (canHideText && attributes.has('hidden') && attributes.get('hidden') !== 'until-found') {
+    const message =
+      'the text of a "hidden" element would still be published in the page’s source; put it in a comment, or use <details> to let readers open it';
+    messages.push({ message, canPreview: true });
+  }
+  const style = attributes.get('style');
   if (style !== undefined && WITHDRAWING_STYLE.test(style)) {
     const message =
       'the site removes "style" attributes, so this would be published as ordinary text; put it in a comment, or use <del> to strike it out';

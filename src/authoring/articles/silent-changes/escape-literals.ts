@@ -7,9 +7,14 @@ import { isProseAt } from './source.ts';
 
 /** Matches the symbol in `2*3` or `5s~10s`. In a Windows path, an escape would look like a separator. */
 const BETWEEN_NUMBERS = /[*~](?=\d)(?<=\d[a-z%]*~|\d\*)(?<!\\\S*)/;
+/** Matches the asterisk in `COUNT(*)`, `items[*]` or `"*"`. */
+const ENCLOSED_ASTERISK = /\*(?:(?<=\(.)(?=\))|(?<=\[.)(?=\])|(?<=["'“‘].)(?=["'”’](?!\w)))/;
 /** Matches the start of `\\HUB1\FSW`, unless a later backslash could be an escape. */
 const NETWORK_PATH = /(?<![\w\\:])\\\\(?=[\p{L}\d_.?-]+\\[\p{L}\d])(?!\S*\\[^\p{L}\d])/u;
-const LITERAL = new RegExp(`${BETWEEN_NUMBERS.source}|${NETWORK_PATH.source}`, 'gu');
+const LITERAL = new RegExp(
+  [BETWEEN_NUMBERS, ENCLOSED_ASTERISK, NETWORK_PATH].map(({ source }) => source).join('|'),
+  'gu',
+);
 
 export function escapeLiterals(text: string, format: ArticleFormat): string {
   const tree =

@@ -31,6 +31,8 @@ const LITERAL_SIGNS: readonly ((phrase: Phrase) => boolean)[] = [
   ({ content, after }) => /^[a-z]/.test(after) && /[^A-Za-z]/.test(content),
   // *.*, 10.0.*.* and */*
   ({ content }) => /^[./\\:,;-]+$/.test(content),
+  // f(*, a) or f(a, *)
+  ({ content }) => /^[,)\]]/.test(content),
   // /var/*/logs/*
   ({ before, content }) => /[./\\]$/.test(before) && /^[./\\]/.test(content),
   // Get-*Cluster*

@@ -9,16 +9,17 @@ import { tryParseMarkdownOrMdx } from './parse.ts';
 import { innermostNodeAt, rewriteNodes, spanOf, walk } from './rewrite.ts';
 import { parserOptions } from './syntax.ts';
 
-const LINK_COMMENT_START = String.raw`\[(?:\/\/|comment)\]: *(?:#|<>)`;
-/** Matches `[//]: # (…)`, which Markdown would show if it were directly below a paragraph. */
+const LINK_LABEL = String.raw`\[(?!\^)[^[\]\n]+\]`;
+/** Matches `[any label]: # (…)`, which Markdown would show if it were directly below a paragraph. */
 const LINK_COMMENT = new RegExp(
-  String.raw`(?<=^[ >]{0,3})${LINK_COMMENT_START} *(?:\(.*\)|".*"|'.*') *$`,
-  'gim',
+  String.raw`(?<=^[ >]{0,3})(${LINK_LABEL}): *(?:#|<>) *(?:\(.*\)|(".*"|'.*')) *$`,
+  'gm',
 );
+const LINK_COMMENT_START = String.raw`\[(?:\/\/|comment)\]: *(?:#|<>)|(?<=^[ \t>]*)${LINK_LABEL}: *(?:#\s|<>)`;
 /** Also matches `<!-`, and the dash that a word processor makes of the hyphens. */
 const COMMENT_START = new RegExp(
   String.raw`(?<!\\)(?:<![-–—]|\{\s*\/\*|${LINK_COMMENT_START})`,
-  'gi',
+  'gim',
 );
 const HTML_COMMENT = /^<!--([\s\S]*?)-->/;
 const MDX_COMMENT = /^\{\s*\/\*([\s\S]*?)\*\/\s*\}/;
@@ -27,6 +28,8 @@ const BEFORE_RAW_TEXT = /<(script|style|textarea)\b(?![\s\S]*<\/\1)|<[a-z][^<>]*
 /** Match the signs that a comment runs past its intended end: a second start, or a mistyped end. */
 const HTML_OVERRUN = /<!--|(?<!-)-> *\n/;
 const MDX_OVERRUN = /\{\/\*/;
+/** Matches a blank line, or a line with an arrow. After these, `-->` inside a line is an arrow too. */
+const POSSIBLE_END = /(?:->.*|\n[ \t>]*)\n/;
 
 const MESSAGE =
   'this comment is not closed correctly, so it would be published or would hide the text after it; start it on a new line, as <!-- … --> in a .md file or {/* … */} in an .mdx file (to show these characters, put them in backticks)';
@@ -37,6 +40,22 @@ const withoutWords = (text: string): string => text.replaceAll(/[^\s>]/g, '.');
 /** Keeps only the line breaks, and the markers of a surrounding quotation. */
 const erase = (text: string): string => text.match(/\n(?:[ \t>]*>)?/g)?.join('') ?? '';
 
+/** Returns the HTML comment that a text starts with, unless it seems to run past its intended end. */
+function htmlCommentIn(text: string): { comment: string; words: string } | undefined {
+  const [comment, words = ''] = HTML_COMMENT.exec(text) ?? [];
+  if (comment === undefined || HTML_OVERRUN.test(words)) return undefined;
+  const endsInsideLine = /^[ \t]*[^\s<]/.test(text.slice(comment.length));
+  return endsInsideLine && POSSIBLE_END.test(words) ? undefined : { comment, words };
+}
+
+/** Keeps a definition such as `[top]: # "Back to top"` if a link uses it. */
+function removeLinkComments(text: string): string {
+  return text.replaceAll(LINK_COMMENT, (definition, label: string, quotedTitle?: string) => {
+    const [, ...textsAfterLabel] = text.split(label);
+    return quotedTitle && textsAfterLabel.some((after) => !after.startsWith(':')) ? definition : '';
+  });
+}
+
 /** Converts HTML comments, which MDX rejects. The parser's errors tell them from those in code. */
 function convertHtmlComments(text: string): string {
   try {
@@ -44,10 +63,10 @@ function convertHtmlComments(text: string): string {
     return text;
   } catch (error) {
     const at = syntaxErrorOffset(text, error);
-    const [comment, words = ''] = HTML_COMMENT.exec(text.slice(at)) ?? [];
-    if (comment === undefined || HTML_OVERRUN.test(words)) return text;
-    const rest = text.slice(at + comment.length);
-    return convertHtmlComments(`${text.slice(0, at)}{/* ${withoutWords(words)}*/}${rest}`);
+    const found = htmlCommentIn(text.slice(at));
+    if (!found) return text;
+    const rest = text.slice(at + found.comment.length);
+    return convertHtmlComments(`${text.slice(0, at)}{/* ${withoutWords(found.words)}*/}${rest}`);
   }
 }
 
@@ -81,8 +100,8 @@ function commentAt(
   const [from, to] = spanOf(node);
   if (node.type === 'html') {
     if (text[at] !== '<' || BEFORE_RAW_TEXT.test(text.slice(from, at))) return undefined;
-    const [comment, words = ''] = HTML_COMMENT.exec(text.slice(at, to)) ?? [];
-    return comment && !HTML_OVERRUN.test(words) ? [comment, `<!--${withoutWords(words)}-->`] : null;
+    const found = htmlCommentIn(text.slice(at, to));
+    return found ? [found.comment, `<!--${withoutWords(found.words)}-->`] : null;
   }
   if (/^mdx\w+Expression$/.test(node.type))
     return at === from && MDX_OVERRUN.test(text.slice(at + 1, to)) && !isExpression(node)
@@ -128,7 +147,7 @@ function emptyUnusedNodes(text: string, tree: MdxNode): string {
 /** Empties every kind of comment, and removes unused footnotes and link definitions. */
 export function emptyComments(source: string, format: ArticleFormat): TextWithoutComments {
   if (!/<!|\]:|\{\s*\//.test(source)) return { text: source, errors: [] };
-  const prose = transformOutsideCodeFences(source, (part) => part.replaceAll(LINK_COMMENT, ''));
+  const prose = transformOutsideCodeFences(source, removeLinkComments);
   const converted = format === 'mdx' && prose.includes('<!--') ? convertHtmlComments(prose) : prose;
   const tree = parse(converted, format);
   if (!tree) return { text: converted, errors: [] };
@@ -136,6 +155,10 @@ export function emptyComments(source: string, format: ArticleFormat): TextWithou
   const newTree = text === converted ? tree : parse(text, format);
   return { text: newTree ? emptyUnusedNodes(text, newTree) : text, errors };
 }
+
+/** True if a plain value, such as a caption, has the start of a comment outside backticks. */
+export const hasComment = (value: string): boolean =>
+  /<!--|\{\/\*/.test(value.replaceAll(/`[^`]*`/g, ''));
 
 /** Removes the comments from a short Markdown text, such as a glossary entry. */
 export const removeComments = (text: string): string =>

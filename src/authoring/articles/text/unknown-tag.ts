@@ -1,3 +1,5 @@
+import { VOID_ELEMENT } from './mask-code.ts';
+
 /** The HTML elements, including obsolete ones that old posts still use. */
 const HTML_ELEMENTS = new Set(
   `a abbr acronym address applet area article aside audio b base basefont bdi bdo big blink
@@ -12,9 +14,13 @@ const HTML_ELEMENTS = new Set(
 
 /** The elements that mean nothing without an attribute, so `<source>` alone is a placeholder. */
 const NEEDS_ATTRIBUTE = /^(?:area|base|embed|frame|img|input|link|meta|param|source|track)$/;
-/** The elements whose names are common placeholders, and that need a closing tag. */
-const NOUN =
-  /^(?:address|code|data|dir|header|label|map|menu|object|output|script|search|section|slot|summary|table|template|time|title|var)$/;
+/** The elements that end where the next one starts. */
+const OPTIONAL_END = /^(?:p|li|d[dt]|t[dhr]|thead|tbody|tfoot|colgroup|option|optgroup|r[pt])$/;
+
+/** True if a lower-case name is that of an HTML element that must be closed. */
+export const needsClosingTag = (name: string): boolean =>
+  HTML_ELEMENTS.has(name) &&
+  ![VOID_ELEMENT, NEEDS_ATTRIBUTE, OPTIONAL_END].some((names) => names.test(name));
 
 /** True if a tag is a placeholder or a component, rather than an HTML or custom element. */
 export function isUnknownTag(name: string, hasValues: boolean, text: string): boolean {
@@ -24,6 +30,5 @@ export function isUnknownTag(name: string, hasValues: boolean, text: string): bo
   if (hasValues) return false;
   if (NEEDS_ATTRIBUTE.test(lowerCase)) return true;
   if (lowerCase === 'option') return !has('<select') && !has('<datalist');
-  // A capitalised word, such as <Article>, is a placeholder despite its name.
-  return (NOUN.test(lowerCase) || /^[A-Z][a-z]{3}/.test(name)) && !has(`</${lowerCase}>`);
+  return needsClosingTag(lowerCase) && !has(`</${lowerCase}>`);
 }
