@@ -1,6 +1,6 @@
 import { didYouMean } from '#model/schema';
 import type { Problem } from '../problems.ts';
-import { findUnclosedTags } from './html.ts';
+import { findUnclosedTags, type Tag } from './html.ts';
 import { isJsxElement, locationOfNode, walk, plainTextOfNode, type MdxNode } from './mdx.ts';
 import { ADMONITION_NAMES, admonitionStyleOf } from './text/admonitions.ts';
 import { hasComment } from './text/comments.ts';
@@ -83,11 +83,17 @@ export function commentInValueProblems(file: ArticleFile, tree: MdxNode): Proble
   });
 }
 
+/** True for `<a name="…">`, which is often left open and does not change the text after it. */
+const isLinkTarget = ({ name, attributes }: Tag): boolean =>
+  name === 'a' &&
+  !attributes.has('href') &&
+  Boolean(attributes.get('name') ?? attributes.get('id'));
+
 /** Reports the unclosed elements of a Markdown article, which hide or restyle the text after them. */
 export function unclosedTagProblems(file: ArticleFile, tree: MdxNode): Problem[] {
   if (file.commentErrors.length > 0) return [];
   return findUnclosedTags(tree)
-    .filter(({ name }) => needsClosingTag(name))
+    .filter((tag) => needsClosingTag(tag.name) && !isLinkTarget(tag))
     .map((tag) => ({
       ...locationOfNode(file, tag),
       message: `<${tag.writtenName}> is not closed; close it with </${tag.writtenName}>, or put a placeholder in backticks`,
