@@ -7,7 +7,7 @@ const brokenId = 'scc-heartbeat';
 test.use({ expectedErrors: [/JSON/] });
 
 async function corruptScenario(page: Page): Promise<void> {
-  const propsPrefix = `[0,"${brokenId}"],"scenario":[0,"`;
+  const propsPrefix = `[0,"${brokenId}"],"scenario":[0,"`.replaceAll('"', '&quot;');
   await page.route(`**/${ARTICLE_PATH}`, async (route) => {
     const response = await route.fetch();
     const html = await response.text();
