@@ -2,11 +2,6 @@ import { htmlToHast } from 'satteri';
 import { isJsxElement, walk, type MdxNode } from '#authoring';
 import { COMMENT_OR_TAG } from './html-urls.ts';
 
-interface MarkdownNode extends MdxNode {
-  readonly alt?: string | null;
-  readonly title?: string | null;
-}
-
 const isLocalUrl = (url: unknown): boolean =>
   typeof url === 'string' && !/^(?:\/|[a-z]+:)/i.test(url);
 
@@ -55,12 +50,12 @@ function createHtmlImageReplacer(): (html: string, isInMarkdownLink: boolean) =>
  * to the page that shows it. Links cannot be nested, so a linked image becomes the link's text.
  */
 export function describeLocalImages(tree: MdxNode): ReadonlyMap<MdxNode, string> {
-  const nodes = [...walk<MarkdownNode>(tree)];
+  const nodes = [...walk(tree)];
   const links = nodes.filter(({ type, name }) => type.startsWith('link') || name === 'a');
   const linked = new Set(links.flatMap((link) => [...walk(link)]));
   const definitions = nodes.filter(({ type }) => type === 'definition');
   const replaceHtmlImages = createHtmlImageReplacer();
-  const replacementOf = (node: MarkdownNode): string | undefined => {
+  const replacementOf = (node: MdxNode): string | undefined => {
     if (node.type === 'html') {
       const html = replaceHtmlImages(node.value ?? '', linked.has(node));
       return html === node.value ? undefined : html;
