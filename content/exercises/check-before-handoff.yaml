@@ -68,7 +68,8 @@ solution:
   steps: [interfaces, network, move, groups]
   explanation: >-
     Checking the passive node first leaves time to repair it while NODE1 still serves users. The handoff is then the
-    only downtime, because NODE1 is idle when its power is cut.
+    only downtime, because NODE1 is idle when its power is cut. On a real cluster, you move EXMBX with the
+    Move-ClusteredMailboxServer cmdlet.
 mistake:
   steps: [move, wait, wait, network, online]
   explanation: >-
