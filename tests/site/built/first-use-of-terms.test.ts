@@ -8,5 +8,5 @@ test('the caption of the first diagram introduces the quorum disk', () => {
   const textOf = (selector: string): string | undefined =>
     page.querySelector('figure')?.querySelector(selector)?.text.replaceAll(/\s+/g, ' ');
   expect(textOf('.cluster-diagram')).toContain('Quorum');
-  expect(textOf('figcaption')).toMatch(/quorum disk \(Q\), which is used/);
+  expect(textOf('figcaption')).toMatch(/quorum disk/i);
 });

@@ -1,0 +1,62 @@
+// The series gives some results in rounded words, which no `<Reading>` can compute. If a change to
+// the model fails a test here, correct the part of the series that the test names.
+import { expect, test } from 'vitest';
+import { loadBuiltInScenario } from '#authoring';
+import { availabilityStatsOf } from '#availability';
+import { HOUR, MINUTE, getById, planOf, runTry } from '#model';
+import { outcomeOf } from '#presentation';
+import { simulateThresholds } from '#widgets/failover-steps/index.ts';
+import { SWEEPS, type Sweep } from '#widgets/replication-limits/index.ts';
+import { simulateOneChange } from '#widgets/replication-loss/index.ts';
+import { simulateDefaultYears } from '#widgets/yearly-downtime/index.ts';
+
+const stopsOf = <Picture>(sweep: Sweep<Picture>) =>
+  sweep.simulate(loadBuiltInScenario(sweep.scenario));
+const numberIn = (verdict?: { text: string }): number =>
+  Number(/\d+/.exec(verdict?.text ?? '')?.[0]);
+
+test('part 1: a restore replays logs for 24 minutes, and the outage lasts five hours', () => {
+  const scenario = loadBuiltInScenario('all-faults-one-server');
+  const run = runTry(planOf(scenario), getById(scenario.tries, 'database-disk'));
+  const timeOf = (kind: string) => run.occurrences.find((event) => event.kind === kind)?.at ?? NaN;
+  expect(timeOf('disk-repaired') - timeOf('disk-failed')).toBe(4 * HOUR);
+  expect(timeOf('restore-started') - timeOf('disk-repaired')).toBe(10 * MINUTE);
+  expect((timeOf('recovery-ended') - timeOf('recovery-started')) / MINUTE).toBeCloseTo(24, 0);
+  expect(outcomeOf(run).downtimeMs / HOUR).toBeCloseTo(5, 0);
+});
+
+test('part 1: a second server prevents about two thirds of the downtime in 1,000 years', () => {
+  const years = simulateDefaultYears(loadBuiltInScenario('scc-two-nodes'));
+  const cluster = availabilityStatsOf(years);
+  const single = availabilityStatsOf(simulateDefaultYears(loadBuiltInScenario('one-server')));
+  expect(1 - cluster.minutesAYear / single.minutesAYear).toBeCloseTo(2 / 3, 1);
+  expect(single.medianMs / HOUR).toBeCloseTo(4, 0);
+  expect(cluster.medianMs / MINUTE).toBeCloseTo(4, 0);
+  expect(Math.floor(single.minutesAYear / 60)).toBe(4);
+  expect(cluster.minutesAYear).toSatisfy((minutes: number) => minutes > 75 && minutes < 90);
+
+  const longOutages = years.flatMap(({ faults }) => faults).filter((f) => f.outageMs > 10 * MINUTE);
+  const longMinutes = longOutages.reduce((sum, { outageMs }) => sum + outageMs / MINUTE, 0);
+  expect(years.length / longOutages.length).toBeCloseTo(3, 0);
+  expect(longMinutes / years.length / cluster.minutesAYear).toBeGreaterThan(0.9);
+});
+
+test('part 2: a draft reaches the passive database in 15 seconds', () => {
+  const times = simulateOneChange(planOf(loadBuiltInScenario('lcr'))).steps.map(({ at }) => at);
+  expect((Math.max(...times) - Math.min(...times)) / 1_000).toBeCloseTo(15, 0);
+});
+
+test('part 3: a threshold of 6 costs 5 seconds, and a false alarm a minute without a spare', () => {
+  const results = simulateThresholds(loadBuiltInScenario('scc-two-nodes'));
+  const [power = NaN, hang = NaN, powerByDefault = NaN] = results
+    .filter(({ threshold }) => threshold === 2 || threshold === 6)
+    .flatMap(({ silences }) => silences.map(({ verdict }) => numberIn(verdict)));
+  expect(powerByDefault - power).toBe(5);
+  expect(hang / 60).toBeCloseTo(1, 0);
+});
+
+test('part 5: the slow link leaves 180 logs at noon, and two hours of work at 17:00', () => {
+  const stops = stopsOf(SWEEPS.SlowLink);
+  expect(getById(stops, '12:00').picture.logsLost).toBeCloseTo(180, -1);
+  expect((getById(stops, '17:00').picture.logsLost * 15_000) / HOUR).toBeCloseTo(2, 0);
+});
