@@ -38,6 +38,7 @@ const URL_ATTRIBUTES: Readonly<Record<string, RegExp>> = {
   action: SINGLE_URL,
   'before-hydration-url': SINGLE_URL,
   'component-url': SINGLE_URL,
+  'data-embed-script': SINGLE_URL,
   'data-index': SINGLE_URL,
   href: SINGLE_URL,
   imagesrcset: SRCSET_URLS,

@@ -12,6 +12,8 @@ import {
   measuredPages,
   distFolder,
   htmlUpToFirstFrame,
+  readPage,
+  resolveBuiltFile,
 } from './support/page.ts';
 import { explainExcess, formatReport, type Budget, type Measurement } from './support/report.ts';
 
@@ -83,6 +85,19 @@ test('each web worker bundle is within its budget', async () => {
     const value = await brotliSize(readFileSync(join(folder, name), 'utf8'));
     expectWithinBudget({ subject: name, budget: BUDGETS.onDemand, value });
   }
+});
+
+test('an embedded page and its script are within their budgets', async () => {
+  const subject = '/embed/scc-two-nodes/';
+  const { html, tree } = readPage(subject);
+  const [script = ''] = attributeValuesOf(tree, '[data-embed-script]', 'data-embed-script');
+  const code = readFileSync(resolveBuiltFile(script, subject), 'utf8');
+  expectWithinBudget({ subject, budget: BUDGETS.page, value: await brotliSize(html) });
+  expectWithinBudget({
+    subject,
+    budget: BUDGETS.total,
+    value: await totalBrotliSize([html, code]),
+  });
 });
 
 test('an article with only cluster simulations loads its scripts in a few requests', () => {

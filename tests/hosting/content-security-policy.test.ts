@@ -74,6 +74,15 @@ test('unsafe-inline replaces the hashes of its own directive only', () => {
   );
 });
 
+// CSP Level 3, 'Usage of "strict-dynamic"': browsers then ignore URLs and 'unsafe-inline'.
+test('an embedded page trusts its loader by hash, whatever the owner allows', () => {
+  const html = '<p data-embed-script="a.js"></p><script>load()</script>';
+  for (const sources of [[], ["'unsafe-inline'", 'https://a.example']])
+    expect(policy(html, { 'script-src': sources })).toContain(
+      `script-src 'strict-dynamic' ${hash('load()')};`,
+    );
+});
+
 test.each([
   ['<iframe src="https://a.example/embed/1"></iframe>', 'frame-src', 'https://a.example'],
   ['<iframe src="../slides.html"></iframe>', 'frame-src', "'self'"],

@@ -124,7 +124,8 @@ describe.each([
 
     const page = await fetch(new URL('embed/scc-two-nodes', url));
     expect(page.url).toBe(`${url.href}embed/scc-two-nodes/`);
-    expect(await page.text()).toContain('data-simulation');
+    const [, script = 'missing'] = /data-embed-script="([^"]+)"/.exec(await page.text()) ?? [];
+    expect((await fetch(new URL(script, page.url), { method: 'HEAD' })).status).toBe(200);
 
     await interrupt();
     await expect(fetch(url)).rejects.toThrow('fetch failed');

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import postcss from 'postcss';
@@ -23,7 +24,13 @@ const inlineStyles: Plugin = {
   },
 };
 
-async function bundle(): Promise<string> {
+interface EmbedScript {
+  readonly code: string;
+  /** The hash of the code, for the file's name. */
+  readonly hash: string;
+}
+
+async function bundle(): Promise<EmbedScript> {
   // The input path is relative to the project root, which is Astro's working directory.
   const build = await rolldown({
     input: 'components/simulation/embed/start.tsx',
@@ -32,16 +39,16 @@ async function bundle(): Promise<string> {
   });
   const { output } = await build.generate({ format: 'iife', minify: true });
   await build.close();
-  // A literal closing tag would end the inline script element early.
-  return output[0].code.replaceAll('</script', String.raw`<\/script`);
+  const { code } = output[0];
+  return { code, hash: hash('sha256', code).slice(0, 8) };
 }
 
-let script: Promise<string> | undefined;
+let script: Promise<EmbedScript> | undefined;
 
 /**
- * Returns the bundled script to inline in embedded pages. It is inlined because a sandboxed iframe
+ * Returns the script that all embedded pages share. It is a classic script, because a sandboxed iframe
  * has an opaque origin, and most hosts do not send the CORS headers that it needs to load modules.
  */
-export function getBundledEmbedScript(): Promise<string> {
+export function getBundledEmbedScript(): Promise<EmbedScript> {
   return (script ??= bundle());
 }

@@ -29,9 +29,10 @@ test.describe('on a host with the policy from the hosting guide @desktop', () =>
   test('a simulation runs, and the log analyser reads a file in its worker', async ({
     page,
     request,
+    site,
   }) => {
     const headers = (await request.get(ARTICLE_PATH)).headers();
-    expect(headers['content-security-policy']).toBe(documentedPolicy());
+    expect(headers['content-security-policy']).toBe(documentedPolicy(new URL(site.address).origin));
     const player = await openPlayer(page);
     await player.actionLink('power-off NODE1').first().click();
     await player.setPlaybackSpeed(30);

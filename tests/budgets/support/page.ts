@@ -25,7 +25,7 @@ export function measuredPages(): MeasuredPage[] {
   return ['/', ...addresses, ...products].map(readPage);
 }
 
-function readPage(address: string): MeasuredPage {
+export function readPage(address: string): MeasuredPage {
   const html = readFileSync(join(distFolder, address, 'index.html'), 'utf8');
   const tree = parseHtmlPage(html);
   const sheets = attributeValuesOf(tree, 'link[rel=stylesheet]', 'href').map((target) =>

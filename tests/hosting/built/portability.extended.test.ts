@@ -57,7 +57,7 @@ test('every file that a page loads exists', () => {
   const missing = pagesExcept404.flatMap(({ path, page }) => {
     const pageUrl = new URL(urlPathOfPage(path) ?? '', 'http://site');
     return page.querySelectorAll('*').flatMap((element) => {
-      const names = ['src', 'component-url', 'renderer-url', 'data-index'];
+      const names = ['src', 'component-url', 'renderer-url', 'data-index', 'data-embed-script'];
       if (element.localName === 'link') names.push('href');
       return names
         .map((name) => element.getAttribute(name))
@@ -162,9 +162,9 @@ test('no file contains the path of the build folder', () => {
   );
 });
 
-test('an embed page loads no files and registers no service worker', () => {
+test('an embed page loads only the shared script and registers no service worker', () => {
   const html = readText('embed/scc-two-nodes/index.html');
-  expect(html).toContain('<body');
+  expect(html).toMatch(/data-embed-script="\.\.\/\.\.\/assets\/embed\.\w+\.js"/);
   expect(parseHtmlPage(html).querySelectorAll('[src], [srcset], [component-url]')).toEqual([]);
   expect(html).not.toContain('serviceWorker');
 });

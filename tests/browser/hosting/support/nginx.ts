@@ -77,11 +77,11 @@ export const INJECT_ANALYTICS = `try_files $uri $uri/ =404;
     sub_filter '</body>' '<script src="/beacon.js"></script></body>';`;
 
 /** Returns the least that a host's policy must allow, as the hosting guide gives it. */
-export function documentedPolicy(): string {
+export function documentedPolicy(origin: string): string {
   const guide = readFileSync(new URL('../../../../docs/hosting.md', import.meta.url), 'utf8');
   const policy = /^default-src .*/m.exec(guide)?.[0];
   if (policy === undefined) throw new Error('docs/hosting.md gives no policy');
-  return policy;
+  return replaceEach(policy, [['https://your-domain.org', origin]]);
 }
 
 export const sendPolicy = (policy: string): string =>

@@ -38,11 +38,7 @@ export const test = base.extend<Fixtures>({
     const root = mkdtempSync(join(tmpdir(), 'site-'));
     const folder = join(root, 'served', setup.path);
     mkdirSync(folder, { recursive: true });
-    // The embedded pages are three quarters of the site, and no hosting test opens them.
-    cpSync(builtFolder, folder, {
-      recursive: true,
-      filter: (path) => path !== join(builtFolder, 'embed'),
-    });
+    cpSync(builtFolder, folder, { recursive: true });
     let running: RunningServer | undefined;
     try {
       running = await startServer(setup, join(root, 'served'), root);
