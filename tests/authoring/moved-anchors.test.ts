@@ -1,9 +1,12 @@
-import { expect, test } from 'vitest';
+import { Ajv, type SchemaObject } from 'ajv';
+import { describe, expect, test } from 'vitest';
+import { findWithheldContent } from '#authoring';
 import {
   anchorsMovedToOtherPages,
   addOldAnchorsToHtml,
 } from '#components/site/anchors/moved-anchors.ts';
-import { articleSource, problemsForFiles } from './support/content.ts';
+import { movedAnchorsJsonSchema } from '../../src/authoring/editor-support/json-schemas.ts';
+import { articleSource, createTempContent, problemsForFiles } from './support/content.ts';
 
 /** Checks an article with one entry in `movedAnchors` (line 8) and a second article that links to it. */
 const problemsWith = (entry: string, link = '/articles/a/') =>
@@ -42,4 +45,72 @@ test('a renamed section keeps its old anchor in the rendered page', () => {
       '<span class="moved-anchor" id="one"></span><span class="moved-anchor" id="a&quot;b"></span>Size</h2>',
   );
   expect(anchorsMovedToOtherPages(anchors)).toEqual([['gone', '/other/']]);
+});
+
+describe('content/moved-anchors.yaml', () => {
+  const filesWith = (text: string | Uint8Array, extraKeys = '') => ({
+    'content/moved-anchors.yaml': text,
+    'content/articles/a.mdx': articleSource('## New heading', extraKeys),
+  });
+  const VALID = 'a:\r\n  old: new-heading\r\n';
+
+  test.each([
+    ['UTF-8 with a byte order mark', `\uFEFF${VALID}`],
+    ['UTF-16', Buffer.from(`\uFEFF${VALID}`, 'utf16le')],
+  ])('other articles can link to an anchor that is listed in %s', (_, text) => {
+    const linking = { 'content/articles/b.mdx': articleSource('[A](/articles/a/#old)') };
+    expect(problemsForFiles({ ...filesWith(text), ...linking })).toEqual([]);
+  });
+
+  test.each(['', '# A comment\n', 'a:\n'])('%j is valid', (text) => {
+    expect(problemsForFiles(filesWith(text))).toEqual([]);
+  });
+
+  test.each([
+    ['a:\n  old: new-headin', /^2:8: this .*"#new-headin".*new-heading/],
+    ['a:\n  old: #new-heading', /^2:\d+: this anchor has no target/],
+    ['a:\n  two words: new-heading', /^2:\d+: "two words" is not a valid anchor/],
+    ['a:\n  new-heading: /archive/', /^2:3: "new-heading" is listed as moved/],
+    ['a:\n\told: new-heading', /^2:1: .*tab/i],
+    ['old: new-heading', /^1:1: expected the name of an article/],
+    ['- a', /^1:1: expected the name of an article/],
+    ['a:\ngone:\n  x: y\nrenamed:\n  x: /missing/', /^2:1: warning: .*"gone" and "renamed"/],
+  ])('%j gets one problem with its file and line', (text, message) => {
+    const problems = problemsForFiles(filesWith(text));
+    expect(problems.map((problem) => problem.split('content/moved-anchors.yaml:')[1])).toEqual([
+      expect.stringMatching(message),
+    ]);
+  });
+
+  test('the front matter overrides an entry', () => {
+    const files = filesWith('a:\n  old: missing', 'movedAnchors: { old: new-heading }\n');
+    expect(problemsForFiles(files)).toEqual([]);
+  });
+
+  test('a draft’s entries do not stop the build', () => {
+    expect(problemsForFiles(filesWith(VALID, 'draft: true\n'))).toEqual([]);
+    expect(problemsForFiles(filesWith('a:\n  old: missing', 'draft: true\n'))).toEqual([
+      expect.stringContaining(':2:8: warning:'),
+    ]);
+  });
+
+  test.each([
+    ['draft', true],
+    ['deleted', true],
+    ['a', false],
+  ])('if the article "%s" has an entry for a draft’s file, withheld is %s', (slug, isWithheld) => {
+    const content = createTempContent({
+      ...filesWith(`${slug}:\n  old: /plan.pdf`),
+      'content/articles/draft.mdx': articleSource('[Plan](/plan.pdf)', 'draft: true\n'),
+      'public/plan.pdf': '',
+    });
+    expect(findWithheldContent(content).files.includes('public/plan.pdf')).toBe(isWithheld);
+  });
+
+  test('the schema for editors accepts only mappings of anchors by article', () => {
+    const validate = new Ajv().compile(movedAnchorsJsonSchema() as SchemaObject);
+    const valid = [null, { a: null }, { a: { old: 'new' } }];
+    const invalid = [{ old: 'new' }, { a: { old: null } }, { a: ['old'] }];
+    expect([...valid, ...invalid].filter((file) => validate(file))).toEqual(valid);
+  });
 });

@@ -1,7 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readContentFile, type ContentFolder } from '../content-files.ts';
-import { exerciseJsonSchema, scenarioJsonSchema, siteJsonSchema } from './json-schemas.ts';
+import {
+  exerciseJsonSchema,
+  movedAnchorsJsonSchema,
+  scenarioJsonSchema,
+  siteJsonSchema,
+} from './json-schemas.ts';
 import { mdxComponentTypes } from './mdx-types.ts';
 
 /** The project-relative paths of the files. .vscode/settings.json and tsconfig.json name them too. */
@@ -9,6 +14,7 @@ export const EDITOR_FILES = {
   scenarioSchema: '.editor/scenario.schema.json',
   exerciseSchema: '.editor/exercise.schema.json',
   siteSchema: '.editor/site.schema.json',
+  movedAnchorsSchema: '.editor/moved-anchors.schema.json',
   mdxTypes: '.editor/mdx-components.d.ts',
 } as const;
 
@@ -23,6 +29,7 @@ export function writeEditorFiles(content: ContentFolder): void {
     [EDITOR_FILES.scenarioSchema]: formatJson(scenarioJsonSchema()),
     [EDITOR_FILES.exerciseSchema]: formatJson(exerciseJsonSchema()),
     [EDITOR_FILES.siteSchema]: formatJson(siteJsonSchema()),
+    [EDITOR_FILES.movedAnchorsSchema]: formatJson(movedAnchorsJsonSchema()),
     [EDITOR_FILES.mdxTypes]: mdxComponentTypes(),
   };
   for (const [path, text] of Object.entries(textByPath)) {

@@ -11,6 +11,7 @@ import {
 } from '#model/schema';
 import { CHECK_IDS } from '#widgets/exercise/index.ts';
 import { actionReferenceOf } from '../action-reference.ts';
+import { MOVED_ANCHORS_SCHEMA } from '../articles/links/moved-anchors.ts';
 import { EXERCISE_SCHEMA } from '../exercises/schema.ts';
 import { NON_INHERITED_KEYS } from '../scenarios/merge.ts';
 import { builtInScenarioIds } from '../scenarios/names.ts';
@@ -149,5 +150,19 @@ export function siteJsonSchema(): JsonSchema {
     title: 'Site settings',
     ...convert(SITE_SETTINGS_SCHEMA),
     type: ['object', 'null'],
+  };
+}
+
+/** Returns the JSON Schema of the file of moved anchors, in which any mapping may be empty. */
+export function movedAnchorsJsonSchema(): JsonSchema {
+  return {
+    ...DIALECT,
+    title: 'Moved anchors',
+    type: ['object', 'null'],
+    additionalProperties: {
+      ...convert(MOVED_ANCHORS_SCHEMA),
+      type: ['object', 'null'],
+      description: 'Maps each old anchor of this article to a new anchor or page.',
+    },
   };
 }

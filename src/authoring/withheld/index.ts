@@ -1,6 +1,7 @@
 // Decides what the built site leaves out: the unpublished articles, and whatever only they use.
 import { articlePaths, readTexts } from '../articles/files.ts';
 import { readArticleFrontMatter } from '../articles/front-matter-schema.ts';
+import { MOVED_ANCHORS_FILE, readMovedAnchors } from '../articles/links/moved-anchors-file.ts';
 import { isPublished } from '../articles/published.ts';
 import { locateProjectContent, type ContentFolder } from '../content-files.ts';
 import { readSiteSettings } from '../site-settings.ts';
@@ -12,7 +13,7 @@ import {
   referencesIn,
   sourcePaths,
 } from './references.ts';
-import { usesIn } from './uses.ts';
+import { usesIn, type Use } from './uses.ts';
 
 /** Browsers and crawlers request these files without a link. */
 const REQUESTED_BY_NAME =
@@ -34,6 +35,19 @@ export const NOTHING_WITHHELD: WithheldContent = {
   series: [],
 };
 
+/** Returns a function that reads a file's uses. A moved anchor's target is a use by its article. */
+function usesReader(content: ContentFolder): (path: string) => Use[] {
+  const { byArticle } = readMovedAnchors(content);
+  const anchors = new Map(
+    articlePaths(content).map(({ path, slug }) => [path, byArticle.get(slug)]),
+  );
+  return (path) => {
+    const file = keyOf(path) === MOVED_ANCHORS_FILE ? undefined : readTextFile(content, path);
+    const targets = anchors.get(path)?.map(({ to }): Use => ['url', to]) ?? [];
+    return file ? [...usesIn(file), ...targets] : [];
+  };
+}
+
 /** Returns the files that the unpublished articles lead to, but no other file does. */
 function filesUsedOnlyBy(unpublished: readonly string[], content: ContentFolder): string[] {
   const paths = sourcePaths(content);
@@ -43,14 +57,14 @@ function filesUsedOnlyBy(unpublished: readonly string[], content: ContentFolder)
   );
   const { url } = readSiteSettings(content).settings;
   const siteUrls = url ? [url, process.env['SITE_URL'] || url] : [];
+  const usesOf = usesReader(content);
   /** Follows the uses of files. In published files, a mention of one of `disputed` counts too. */
   const reachedFrom = (starts: readonly string[], disputed?: readonly string[]): Set<string> => {
     const reached = new Set(starts);
     // The set grows during the loop.
     for (const path of reached) {
-      const file = readTextFile(content, path);
       // A prop may be a scenario's name, which is reason to withhold it but not to publish it.
-      const uses = (file ? usesIn(file) : []).filter(([kind]) => kind !== 'prop' || !disputed);
+      const uses = usesOf(path).filter(([kind]) => kind !== 'prop' || !disputed);
       for (const key of uses.flatMap((use) => referencesIn(use, path, siteUrls)))
         for (const target of pathsByKey.get(key) ?? []) reached.add(target);
       for (const target of mentionedIn(uses, path, disputed ?? [])) reached.add(target);

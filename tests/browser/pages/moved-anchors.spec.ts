@@ -1,4 +1,4 @@
-// Links to an article's old anchors keep working through the `movedAnchors` front matter key.
+// Links to an article's old anchors keep working through content/moved-anchors.yaml.
 import { setTimeout } from 'node:timers/promises';
 import { expect, test } from '../support/test.ts';
 

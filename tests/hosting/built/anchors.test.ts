@@ -28,6 +28,6 @@ test.each(Object.entries(published).filter(([address]) => !isDeletedContent(addr
       const target = candidates.find((anchor) => ids.includes(anchor));
       return ids.filter((id) => id === target).length !== 1;
     });
-    expect(broken).toEqual([]);
+    expect(broken, 'map an article’s removed anchors in content/moved-anchors.yaml').toEqual([]);
   },
 );

@@ -17,7 +17,7 @@ const NO_TARGET_MESSAGE =
 const notAMappingMessage = ({ input }: { readonly input: unknown }): string =>
   `expected a mapping of old anchors to new anchors but found ${describeValue(input)}; write one "old-anchor: new-anchor" pair on each line`;
 
-/** Schema of the `movedAnchors` front matter key. Its output maps each old anchor to a link. */
+/** Schema of one article's moved anchors. Its output maps each old anchor to a link. */
 export const MOVED_ANCHORS_SCHEMA = v.pipe(
   v.custom<object>((input) => input instanceof Object && !Array.isArray(input), notAMappingMessage),
   v.record(
@@ -34,7 +34,7 @@ export const MOVED_ANCHORS_SCHEMA = v.pipe(
   ),
 );
 
-/** One entry of `movedAnchors`, with its position in the file. */
+/** An old anchor and its replacement, with their positions in the file that lists them. */
 export interface MovedAnchor {
   readonly from: string;
   readonly to: string;
@@ -42,18 +42,21 @@ export interface MovedAnchor {
   readonly toLocation: SourceLocation;
 }
 
-export function movedAnchorsOf({
-  data,
-  locationOf,
-}: ValidatedYaml<{ movedAnchors?: Record<string, string> | undefined }>): MovedAnchor[] {
-  return Object.entries(data.movedAnchors ?? {}).flatMap(([from, to]) => {
+/** Lists the valid entries of a mapping, which is at `path` in its YAML. */
+export function movedAnchorsOf(
+  anchors: Readonly<Record<string, unknown>> | undefined,
+  locationOf: ValidatedYaml<unknown>['locationOf'],
+  path: readonly string[] = [],
+): MovedAnchor[] {
+  return Object.entries(anchors ?? {}).flatMap(([from, to]) => {
     if (typeof to !== 'string') return [];
-    const path = ['movedAnchors', from];
-    return [{ from, to, fromLocation: locationOf(path, 'key'), toLocation: locationOf(path) }];
+    const entry = [...path, from];
+    return [{ from, to, fromLocation: locationOf(entry, 'key'), toLocation: locationOf(entry) }];
   });
 }
 
 interface ArticleAnchors {
+  readonly isDraft: boolean;
   readonly movedAnchors: readonly MovedAnchor[];
   /** The anchors in the article's text, or null if the text could not be parsed. */
   readonly ownAnchors: readonly string[] | null;
@@ -61,19 +64,18 @@ interface ArticleAnchors {
 
 /** Reports entries whose old anchor is still in use or whose target does not exist. */
 export function movedAnchorProblems(
-  { movedAnchors, ownAnchors }: ArticleAnchors,
+  { isDraft, movedAnchors, ownAnchors }: ArticleAnchors,
   explainBrokenLink: (link: string) => BrokenLink | undefined,
 ): Problem[] {
   return movedAnchors.flatMap(({ from, to, fromLocation, toLocation }): Problem[] => {
     if (ownAnchors?.includes(from)) {
-      const message = `"${from}" is listed as moved, but this article still has an anchor with that name; remove it from "movedAnchors"`;
-      return [{ ...fromLocation, message, canPreview: true }];
+      const message = `"${from}" is listed as moved, but this article still has an anchor with that name; remove this entry`;
+      return [{ ...fromLocation, message, isWarning: isDraft, canPreview: true }];
     }
     const brokenLink = explainBrokenLink(to);
     if (!brokenLink) return [];
     // The page says that a deleted article is not published, and does not link to it.
-    return [
-      { ...toLocation, ...brokenLink, isWarning: isMissingArticle(brokenLink), canPreview: true },
-    ];
+    const isWarning = isDraft || isMissingArticle(brokenLink);
+    return [{ ...toLocation, ...brokenLink, isWarning, canPreview: true }];
   });
 }
