@@ -60,13 +60,13 @@ export function readingListOf(
   return { kind: 'category', title: category.title, href: category.href, entries };
 }
 
-/** Returns the headings from level 2 to `maxDepth`. */
+/** Returns the level 2 headings, and the level 3 headings whose IDs pass `listsSubheading`. */
 export function outlineOf(
   headings: readonly MarkdownHeading[],
-  maxDepth: number,
+  listsSubheading: (id: string) => boolean,
 ): MarkdownHeading[] {
   return headings
-    .filter(({ depth }) => depth >= 2 && depth <= maxDepth)
+    .filter(({ depth, slug }) => depth === 2 || (depth === 3 && listsSubheading(slug)))
     .map((heading) =>
       heading.slug === 'footnote-label' ? { ...heading, text: 'Sources' } : heading,
     );

@@ -8,8 +8,9 @@ function currentHeading(headings: readonly HTMLElement[]): HTMLElement | undefin
   const pinnedLine = middleOfTextArea();
   const usualLine = innerHeight * READING_LINE;
   const started = headings.filter((heading) => {
-    const box = heading.getClientRects()[0];
-    return box !== undefined && box.top < (trackAbove(heading) ? pinnedLine : usualLine);
+    const line = trackAbove(heading) ? pinnedLine : usualLine;
+    // A heading in a closed section still has a position.
+    return heading.checkVisibility() && heading.getBoundingClientRect().top < line;
   });
   return started.find((heading) => heading.getBoundingClientRect().top >= 0) ?? started.at(-1);
 }

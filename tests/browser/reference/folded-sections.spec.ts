@@ -55,3 +55,20 @@ test('The browser finds text in a folded section', async ({ page }) => {
   await page.goto(`${ARTICLE_PATH}#:~:text=Exchange%202010`);
   await expect(textOfSection(page)).toBeInViewport();
 });
+
+test('The Contents menu opens a procedure in a folded section, and marks it only while it is open', async ({
+  page,
+}) => {
+  await page.goto('articles/cluster-continuous-replication/');
+  const menu = page.locator('#article-contents');
+  const section = page.locator('.fold:has(h3)').first();
+  const procedure = section.locator('h3').first();
+  const link = menu.locator(`a[href="#${await procedure.getAttribute('id')}"]`);
+  await page.getByRole('button', { name: 'Contents' }).press('Enter');
+  await link.click();
+  await expect(procedure).toBeInViewport();
+  await expect(link).toHaveAttribute('aria-current', 'location');
+  await section.locator('summary').first().click();
+  await page.keyboard.press('End');
+  await expect(menu.locator('.outline .secondary [aria-current]')).toHaveCount(0);
+});

@@ -138,6 +138,12 @@ test('each chapter after the appendix rule is folded, unless a figure is still t
   ]);
 });
 
+test('a second appendix rule keeps the chapters before it unfolded', async () => {
+  const rule = '<hr class="appendix" />';
+  const text = ['FIRST', rule, '## a', 'ROLES', rule, '## b', 'LIMITS'];
+  expect(await outlineOf(...text)).toEqual(['FIRST', 'ROLES', 'fold', 'LIMITS']);
+});
+
 test('an illustration stands beside long text instead of the outline, unless the text has code', async () => {
   const text = [SIMULATION, '## a', LONG_TEXT, '<ExchangeDesigns caption="Four." />'];
   expect((await outlineOf(...text)).slice(3)).toEqual(['side-picture']);
