@@ -134,7 +134,9 @@ export function waterfallChartProblems(
   simulations: ArticleSimulations,
   library: ScenarioLibrary,
 ): Problem[] {
-  const { run, stills } = use.attributes;
+  const { run, stills, scenario, simulation } = use.attributes;
+  if (scenario && simulation)
+    return [{ ...scenario.location, message: '"simulation" sets the scenario; remove "scenario"' }];
   const { plan, problems } = resolveFigureScenario(use, simulations, library);
   const allProblems = [
     ...problems,
