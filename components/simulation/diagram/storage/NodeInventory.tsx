@@ -26,11 +26,11 @@ function DependencyArrows({ rows, requiredDisks }: NodeGroupView): VNode {
   );
 }
 
-/** Draws a node's settings, and each of its resource groups as a named box. */
+/** Draws a node's settings, and each of its resource groups as a named box. An empty note draws its bays. */
 export function NodeInventory({ notes, groups }: NodeInventoryView): VNode {
   return (
     <div class="node-contents node-inventory">
-      {notes.length > 0 && (
+      {(notes.length > 0 || groups.length === 0) && (
         <span class="node-note">
           {notes.map(({ id, text }) => (
             <i key={id} data-part={id}>
