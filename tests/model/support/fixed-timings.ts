@@ -1,5 +1,5 @@
 // The timings that unit tests run with, so that their expected times do not depend on the defaults
-// in src/model. Leave them as they are when you change a default.
+// in src/model. Leave them as they are when you change a default. A timing that is not listed uses its default.
 import type { Profile } from '#model';
 import type { Parameters } from '#model/parameters';
 
