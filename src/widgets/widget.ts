@@ -1,6 +1,10 @@
 import type { Scenario } from '#model';
+import { TIME_NAMES } from '#presentation';
 import type { ExerciseDefinition } from './exercise/index.ts';
 import type { Settings } from './figure-settings.ts';
+
+/** Describes the values of every `at`, `from` and `until` attribute that refers to a run. */
+export const TIME_HELP = `Specify the time since the run’s first action, such as "25s", or one of these names: ${TIME_NAMES.join(', ')}.`;
 
 /** Describes an MDX component's attributes and content. The authors' reference is built from it. */
 export interface MdxComponentDefinition {

@@ -108,7 +108,7 @@ test('changing a parameter starts a new run that can be compared with the previo
 test('a changed parameter recalculates each reading for its own run, and other mentions of it', async () => {
   await openArticle(`${ARTICLE}
     <output id="total" data-figure-id="test" data-reading="outage" data-first-action="power-off NODE1">45 seconds</output>
-    <span id="owner" class="reading-fixed" data-figure-id="test" data-value="service" data-run="pull-the-plug" data-after="47000">online</span>
+    <span id="owner" class="reading-fixed" data-figure-id="test" data-value="service" data-run="pull-the-plug" data-after="47s">online</span>
     <span id="other" class="reading-fixed" data-figure-id="test" data-value="owner" data-run="planned-move">NODE2</span>
     <a id="mention" class="parameter" data-figure-id="test" href="/parameters/#missedHeartbeatsUntilNodeDown">6</a>`);
   const texts = (): readonly string[] =>

@@ -1,6 +1,6 @@
 import { parse } from 'node-html-parser';
 import { expect, test } from 'vitest';
-import { linkToSimulationState, loadReferencedScenario, scriptedRunOfLink } from '#authoring';
+import { linkToCue, loadCue, loadReferencedScenario } from '#authoring';
 import { addFailureFrames } from '#components/annotation/failure-frames/add-frames.ts';
 import {
   frameContentOf,
@@ -16,7 +16,7 @@ const POWER = 'power-fails';
 const HEADING = '<h2>Heading</h2>';
 
 const state = (run: string, id = 'first') =>
-  `data-selects-state="${id}" data-moment="${linkToSimulationState({ scenario, run })}"`;
+  `data-selects-state="${id}" data-moment="${linkToCue(loadCue({ scenario, run }))}"`;
 const action = (run: string, attributes = '', id = 'first') =>
   `<p><a class="do" ${state(run, id)} ${attributes}>Fail</a></p>`;
 const quiz = (run: string) => `<div class="predict" ${state(run)}></div>`;
@@ -70,8 +70,9 @@ test.each([
 ])('a link to "%s" and its frame play the same run', (text, expected) => {
   const reference = { scenario: 'one-server' };
   const oneServer = planOf(loadReferencedScenario(reference));
-  const run = scriptedRunOfLink(oneServer, text)?.id;
-  const moment = linkToSimulationState({ ...reference, run, do: `0s ${text}` });
+  const cue = loadCue({ ...reference, action: text });
+  const run = cue.script?.id;
+  const moment = linkToCue(cue);
   const link = `<p><a class="do" data-selects-state="first" data-moment="${moment}">Fail</a></p>`;
   const article = parse(scene('first', HEADING + link));
   addFailureFrames(article, new Map([['first', oneServer]]));
@@ -109,7 +110,7 @@ test.each([
 ])(
   'a frame of the outage in $run has the caption of the outage, not of the repair',
   (reference) => {
-    const [marker] = parse(`<a data-moment="${linkToSimulationState(reference)}"></a>`).children;
+    const [marker] = parse(`<a data-moment="${linkToCue(loadCue(reference))}"></a>`).children;
     const shown = marker && playableStateOf(marker, planOf(loadReferencedScenario(reference)));
     if (!shown) throw new Error('The run cannot be played');
     const { frame, result } = frameContentOf(shown, [], []);

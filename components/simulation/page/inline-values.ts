@@ -7,6 +7,7 @@ import {
   narrateRun,
   parseShareLink,
   buildWaterfallChartBars,
+  timeInRun,
   withUnitsSpelledOut,
   type NarratedRun,
   type RunMetricName,
@@ -61,10 +62,12 @@ function readingUpdater(element: HTMLElement, originalPlan: Plan): (plan: Plan) 
     );
     if (!scripted) return;
     const run = repeatRun(plan, originalPlan, actionsOfScriptedRun(plan, scripted));
-    const delay = after === undefined ? undefined : Number(after);
-    const result = run && runMetricForDisplay(metricNameOf(element), run, delay);
+    const delay = run && after ? timeInRun(run, after) : undefined;
+    // Other parameters can remove a named time, such as a short phase, from the run.
+    const hasTime = !after || delay !== undefined;
+    const result = run && hasTime && runMetricForDisplay(metricNameOf(element), run, delay);
     showValue(element, original, result ? withUnitsSpelledOut(result.text) : original.trim());
-    element.toggleAttribute('data-outdated', !run);
+    element.toggleAttribute('data-outdated', !result);
   };
 }
 

@@ -1,4 +1,5 @@
-import { getById, parseDuration, type Instant, type Scenario } from '#model';
+import { getById, type Milliseconds, type Scenario } from '#model';
+import { startOfRun, timeInRun } from '#presentation';
 import { runOf, stateAt, statesLeadingUp } from '../run-states.ts';
 import type { Stage, StageSet } from '../stages.ts';
 
@@ -26,13 +27,17 @@ export interface WalkthroughStep extends StateName {
 function stageInRun(scenario: Scenario, { run: id, at = 'end', from }: StateName): Stage {
   if (id === undefined) return stateAt(runOf(scenario, []), scenario.start);
   const run = runOf(scenario, getById(scenario.tries, id).do);
-  const instantOf = (time: string): Instant =>
-    (run.firstActionAt ?? scenario.start) + parseDuration(time.replace(/^\+/, ''));
-  const end = at === 'end' ? run.end : instantOf(at);
+  const timeOf = (text: string, since?: Milliseconds): Milliseconds => {
+    const time = timeInRun(run, text, since);
+    if (time === undefined) throw new Error(`the run "${id}" has no "${text}" moment`);
+    return time;
+  };
+  const start = from === undefined ? undefined : timeOf(from);
+  const end = startOfRun(run) + timeOf(at, start);
   return {
     ...stateAt(run, end),
-    ...(from !== undefined && {
-      precedingStates: () => statesLeadingUp(run, instantOf(from), end),
+    ...(start !== undefined && {
+      precedingStates: () => statesLeadingUp(run, startOfRun(run) + start, end),
     }),
   };
 }

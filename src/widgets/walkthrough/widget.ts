@@ -1,5 +1,5 @@
 import { STAGE_SETS } from '../stage-sets.ts';
-import type { Widget } from '../widget.ts';
+import { TIME_HELP, type Widget } from '../widget.ts';
 import { COMMAND_CHECKS, OUTPUT_LABEL, outputOf } from './output.ts';
 import { sourceOf } from './source.ts';
 import { stageOf } from './steps.ts';
@@ -16,7 +16,7 @@ const SAYS = 'The sentence below the diagram.';
 const STATE_ATTRIBUTES = {
   stage: 'A named stage from the walkthrough’s set.',
   run: 'The ID of a scripted run, instead of a stage. Without either, the diagram shows normal operation.',
-  at: 'The time after the run’s first action, such as 30s. The state includes any action at exactly this time, so end a step before the next action. Defaults to the end of the run.',
+  at: `The moment to show. ${TIME_HELP} The state includes any action at exactly this time, so end a step before the next action. Defaults to the end of the run.`,
   still: 'Adds a static diagram of this state for phones, print and pages without JavaScript.',
 };
 
@@ -45,13 +45,13 @@ export const Step = {
   required: { says: SAYS },
   optional: {
     ...STATE_ATTRIBUTES,
-    from: 'The time of the step’s action, measured from the run’s first action. Adds a Simulate button, which plays from this time until "at". A stage defines its own effect, which a step with "check" does not play.',
+    from: `The time of the step’s action. ${TIME_HELP} Adds a Simulate button, which plays from this time until "at". A stage defines its own effect, which a step with "check" does not play.`,
     check: `The output to show for the step’s final state: ${Object.keys(COMMAND_CHECKS).join(', ')}, or a check from the set of stages. "copy" needs a passive copy, and "server-status" needs a clustered mailbox server (SCC or CCR). ${listBySet('checks')}`,
   },
   choices: { still: ['true'] },
   allowedChildren: 'nothing',
   selectsState: true,
-  example: '<Step run="suspend-and-resume" at="59s" says="Closed logs wait on disk L." />',
+  example: '<Step run="suspend-and-resume" at="next-action" says="Closed logs wait on disk L." />',
   toMarkdown({ attributes, earlier = [] }, scenarios) {
     const { says = '', check } = attributes;
     const sentence = `> **In the example:** ${says}`;

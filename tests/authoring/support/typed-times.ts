@@ -1,7 +1,13 @@
 // A paragraph describes the state at the time in its `at` attribute. A changed default timing moves
 // that state, so the tests record the state at each typed time, and can then find it again.
-import { articleSlugs, getArticleSimulation, indexArticleSimulations } from '#authoring';
-import { planOf, type Instant } from '#model';
+import {
+  articleSlugs,
+  getArticleSimulation,
+  indexArticleSimulations,
+  loadCue,
+  loadReferencedScenario,
+} from '#authoring';
+import type { Instant } from '#model';
 import {
   formatRunMetric,
   intervalValueAtTime,
@@ -10,11 +16,6 @@ import {
 } from '#presentation';
 import { readArticleFile } from '../../../src/authoring/articles/files.ts';
 import { findMdxComponentUsages } from '../../../src/authoring/articles/mdx-component-usages.ts';
-import {
-  loadReferencedScenario,
-  scriptedRunOfLink,
-} from '../../../src/authoring/articles/simulations/run-reference.ts';
-import { resolveSimulationState } from '../../../src/authoring/articles/simulations/simulation-state-reference.ts';
 import { locateProjectContent } from '../../../src/authoring/content-files.ts';
 
 export interface TypedTime {
@@ -35,16 +36,20 @@ function typedTimesIn(slug: string): TypedTime[] {
     const reference = attributes['scenario']
       ? { scenario: attributes['scenario'].value }
       : getArticleSimulation(indexArticleSimulations(slug), attributes['simulation']?.value);
-    const plan = planOf(loadReferencedScenario(reference));
-    const actions = action ? `0s ${action.value}` : attributes['do']?.value;
-    const defaultRun = action
-      ? scriptedRunOfLink(plan, action.value)
-      : component !== 'Show' && plan.scenario.tries[0];
-    const run = attributes['run']?.value ?? (defaultRun || undefined)?.id;
+    const [first] =
+      component === 'Do' || component === 'Show' ? [] : loadReferencedScenario(reference).tries;
+    const cue = loadCue({
+      ...reference,
+      run: attributes['run']?.value ?? first?.id,
+      action: action?.value,
+      do: attributes['do']?.value,
+      at: at.value,
+    });
     return {
       location: `${at.location.file}:${at.location.line}`,
-      key: [reference.scenario, run ?? actions, at.value].join(', '),
-      ...resolveSimulationState({ ...reference, run, do: actions, at: at.value }),
+      key: [reference.scenario, cue.script?.id ?? cue.timedActions.join(', '), at.value].join(', '),
+      run: cue.run,
+      at: cue.at,
     };
   });
 }

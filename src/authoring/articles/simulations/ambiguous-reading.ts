@@ -1,13 +1,10 @@
 import { ActionError, DurationError, RunLimitError, type Plan, type ScriptedRun } from '#model';
-import { RUN_METRIC_NAMES, runMetricForDisplay } from '#presentation';
+import { RUN_METRIC_NAMES, runMetricForDisplay, timeInRun } from '#presentation';
 import type { Problem } from '../../problems.ts';
-import { SIMULATION_COMPONENTS } from '../components.ts';
 import type { MdxComponentUsage } from '../mdx-component-usages.ts';
 import type { ArticleSimulations } from './simulation-checks.ts';
-import { idOfSimulation } from './simulation-plan.ts';
-import { timedActionsOf } from './simulation-state-reference.ts';
+import { timedActionsOf } from './cue.ts';
 import { runTimedActions, startsWithAction } from './run-reference.ts';
-import { parseTimeAfterFirstAction } from './static-figures.ts';
 
 type PlayedRun = Pick<ScriptedRun, 'do'> & { readonly id?: string };
 
@@ -46,8 +43,9 @@ function valuesIn(
   const name = RUN_METRIC_NAMES.find((each) => each === of?.value);
   if (!name) return [];
   try {
-    const after = at && parseTimeAfterFirstAction(at.value);
-    return runs.map((run) => runMetricForDisplay(name, runTimedActions(plan, run.do), after).text);
+    return runs
+      .map((played) => runTimedActions(plan, played.do))
+      .map((run) => runMetricForDisplay(name, run, at && timeInRun(run, at.value)).text);
   } catch (error) {
     if ([ActionError, DurationError, RunLimitError].some((kind) => error instanceof kind))
       return [];
@@ -58,7 +56,7 @@ function valuesIn(
 /** Reports each `<Reading>` that uses the default run although its cue plays a run with another value. */
 export function ambiguousReadingProblems(
   uses: readonly MdxComponentUsage[],
-  { plans }: ArticleSimulations,
+  { plans, firstRuns }: ArticleSimulations,
 ): Problem[] {
   const simulationOf = ({ attributes }: MdxComponentUsage): string =>
     attributes['simulation']?.value ?? [...plans.keys()][0] ?? '';
@@ -70,13 +68,9 @@ export function ambiguousReadingProblems(
       reading,
       uses.filter((use) => simulationOf(use) === id),
     );
-    const simulation = uses.find(
-      (use) => SIMULATION_COMPONENTS.includes(use.component) && idOfSimulation(use)?.value === id,
-    );
     const plan = plans.get(id);
     const tries = plan?.scenario.tries ?? [];
-    const defaultRun =
-      tries.find((run) => run.id === simulation?.attributes['run']?.value) ?? tries[0];
+    const defaultRun = tries.find((run) => run.id === firstRuns.get(id)) ?? tries[0];
     if (!cue || !plan || !defaultRun) return [];
     const cueRun = runOfCue(cue, plan, defaultRun);
     if (!cueRun || cueRun === defaultRun) return [];

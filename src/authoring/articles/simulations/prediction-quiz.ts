@@ -9,6 +9,7 @@ import {
 } from '#presentation';
 import type { Problem } from '../../problems.ts';
 import { unknownRunProblems } from './simulation-checks.ts';
+import { runAndTimeProblems } from './time-checks.ts';
 import type { AttributeWithLocation, MdxComponentUsage } from '../mdx-component-usages.ts';
 
 const wrongAnswers = (text: string): readonly string[] =>
@@ -143,7 +144,7 @@ function commaSeparatedAnswerProblems({ value, location }: AttributeWithLocation
   return [{ ...location, message, isWarning: true }];
 }
 
-/** Checks the run, the answers and the expected result of a `<Predict>`. */
+/** Checks the run, the limits, the answers and the expected result of a `<Predict>`. */
 export function predictionQuizProblems(
   { attributes }: MdxComponentUsage,
   plan: Plan | null,
@@ -152,7 +153,7 @@ export function predictionQuizProblems(
   const wrongAnswerCount = wrong ? wrongAnswers(wrong.value).length : 1;
   const message = `the "wrong" attribute has ${wrongAnswerCount} answers; list one to three, separated by semicolons`;
   return [
-    ...unknownRunProblems(plan, run),
+    ...runAndTimeProblems(attributes, plan),
     ...unknownRunProblems(plan, compare),
     ...(wrong && (wrongAnswerCount < 1 || wrongAnswerCount > 3)
       ? [{ ...wrong.location, message }]

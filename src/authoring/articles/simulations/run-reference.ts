@@ -42,16 +42,22 @@ export interface ScriptedRunReference extends ScenarioNameAndFirstRun {
   readonly run?: string | undefined;
 }
 
-/** Loads a scenario and moves the scripted run named by `first` to the front. */
-export function loadReferencedScenario({
-  scenario: name,
-  first,
-}: ScenarioNameAndFirstRun): Scenario {
-  const scenario = loadScenario(name);
-  const firstRun = scenario.tries.find(({ id }) => id === first);
-  if (!firstRun || firstRun === scenario.tries[0]) return scenario;
-  return withRunFirst(scenario, firstRun);
+function withDefaultRun(scenario: Scenario, id: string | undefined): Scenario {
+  const first = scenario.tries.find((run) => run.id === id);
+  return first && first !== scenario.tries[0] ? withRunFirst(scenario, first) : scenario;
 }
+
+/** Loads a scenario and moves the scripted run named by `first` to the front. */
+export const loadReferencedScenario = ({ scenario, first }: ScenarioNameAndFirstRun): Scenario =>
+  withDefaultRun(loadScenario(scenario), first);
+
+/** Returns the plan that a simulation plays, whose `run` attribute is `first`. */
+export const planWithRunFirst = ({ scenario }: Plan, first: string | undefined): Plan =>
+  cachedPlanOf(withDefaultRun(scenario, first));
+
+/** Returns the actions of a scripted run in their standard spelling, without their times. */
+export const actionTextsOf = (plan: Plan, scriptedRun: ScriptedRun): string[] =>
+  actionsOfScriptedRun(plan, scriptedRun).map(({ action }) => formatAction(action));
 
 /**
  * Returns the scripted run that a `<Do>` plays: the one that it names, or else the scenario's first

@@ -11,6 +11,8 @@ import type { AttributeWithLocation, MdxComponentUsage } from '../mdx-component-
 export interface ArticleSimulations {
   /** Maps each simulation ID to its runnable scenario, or to null if that failed to load. */
   readonly plans: ReadonlyMap<string, Plan | null>;
+  /** Maps each simulation ID to the simulation's `run` attribute. */
+  readonly firstRuns: ReadonlyMap<string, string | undefined>;
   /** If a scenario failed to load, all scenario IDs. Accepting them avoids follow-on errors. */
   readonly fallbackIds: readonly string[];
 }
@@ -80,6 +82,7 @@ export function collectAndCheckSimulations(
   library: ScenarioLibrary,
 ): { simulations: ArticleSimulations; problems: Problem[] } {
   const plans = new Map<string, Plan | null>();
+  const firstRuns = new Map<string, string | undefined>();
   const problems: Problem[] = [];
   for (const use of uses.filter(({ component }) => SIMULATION_COMPONENTS.includes(component))) {
     problems.push(...scenarioProblems(use, library), ...attentionProblems(use, null));
@@ -87,22 +90,33 @@ export function collectAndCheckSimulations(
     if (!id) continue;
     problems.push(...idProblems(id, plans, id === use.attributes['scenario']));
     const plan = library.plans.get(scenarioNameOf(use, library.ids) ?? '') ?? null;
-    if (!plans.has(id.value)) plans.set(id.value, plan);
+    if (plans.has(id.value)) continue;
+    plans.set(id.value, plan);
+    firstRuns.set(id.value, use.attributes['run']?.value);
   }
   problems.push(...widgetIdProblems(uses, plans.keys()));
   const hasUnloadedScenario = [...plans.keys()].some((id) => plans.get(id) === null);
-  return { simulations: { plans, fallbackIds: hasUnloadedScenario ? library.ids : [] }, problems };
+  const fallbackIds = hasUnloadedScenario ? library.ids : [];
+  return { simulations: { plans, firstRuns, fallbackIds }, problems };
+}
+
+export interface ReferencedSimulation {
+  readonly plan: Plan | null;
+  /** The ID of the simulation's default run, if it names one. */
+  readonly first?: string | undefined;
+  readonly problems: Problem[];
 }
 
 /** Finds the plan of the simulation that an MDX tag refers to (default: the first one). */
 export function findReferencedSimulation(
   use: MdxComponentUsage,
-  { plans, fallbackIds }: ArticleSimulations,
-): { plan: Plan | null; problems: Problem[] } {
+  { plans, firstRuns, fallbackIds }: ArticleSimulations,
+): ReferencedSimulation {
   const { simulation } = use.attributes;
+  const id = simulation?.value ?? [...plans.keys()][0] ?? '';
+  const plan = plans.get(id);
+  if (plan !== undefined) return { plan, first: firstRuns.get(id), problems: [] };
   if (simulation) {
-    const plan = plans.get(simulation.value);
-    if (plan !== undefined) return { plan, problems: [] };
     if (fallbackIds.includes(simulation.value)) return { plan: null, problems: [] };
     const { location, value } = simulation;
     return {
@@ -110,8 +124,6 @@ export function findReferencedSimulation(
       problems: unknownNameProblems(location, value, 'simulation', [...plans.keys()]),
     };
   }
-  const first = [...plans.values()][0];
-  if (first !== undefined) return { plan: first, problems: [] };
   const acceptsScenario = attributeNamesOf(MDX_COMPONENTS[use.component]).includes('scenario');
   const message = `<${use.component}> needs a simulation, but this article has none; add a <Simulation>${acceptsScenario ? ' or set scenario="…"' : ''}`;
   return { plan: null, problems: [{ ...use.location, message }] };

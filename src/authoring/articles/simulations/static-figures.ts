@@ -1,28 +1,21 @@
-import {
-  DurationError,
-  LIMITS,
-  describeCount,
-  type Instant,
-  type Milliseconds,
-  type Plan,
-} from '#model';
-import { parseDurationWithHints } from '#model/schema';
+import { describeCount } from '#model';
 import {
   runMetricForDisplay,
   withUnitsSpelledOut,
   describeElapsedTime,
   buildWaterfallChartBars,
+  startOfRun,
   type Frame,
   type RunMetricName,
-  type NarratedRun,
 } from '#presentation';
-import { catchErrorMessage, unknownNameProblems, type Problem } from '../../problems.ts';
+import { unknownNameProblems, type Problem } from '../../problems.ts';
 import type { ScenarioLibrary } from '../../scenarios/load.ts';
 import type { ValidatedYaml } from '../../yaml/validate.ts';
 import type { ArticleFrontMatter } from '../front-matter-schema.ts';
+import { loadCue, type Cue } from './cue.ts';
 import {
+  loadReferencedScenario,
   runTimedActions,
-  executeReferencedRun,
   type ScriptedRunReference,
 } from './run-reference.ts';
 import {
@@ -30,49 +23,41 @@ import {
   findReferencedSimulation,
   unknownRunProblems,
   type ArticleSimulations,
+  type ReferencedSimulation,
 } from './simulation-checks.ts';
+import { runAndTimeProblems } from './time-checks.ts';
 import type { AttributeWithLocation, MdxComponentUsage } from '../mdx-component-usages.ts';
 
 /** Identifies a point in time in a run. */
 export interface ScriptedRunTimeReference extends ScriptedRunReference {
-  /** The time after the first action, such as `25s` or `+25s`. */
+  /** The time after the first action, such as `25s`, or its name. */
   readonly at: string;
 }
 
-/** Parses a time after the first action, such as `25s` or `+25s`. */
-export function parseTimeAfterFirstAction(text: string): Milliseconds {
-  return parseDurationWithHints(text.replace(/^\+/, ''));
-}
+type OptionalTimeReference = ScriptedRunReference & { readonly at?: string | undefined };
 
-const startOf = (run: NarratedRun): Instant => run.firstActionAt ?? run.plan.scenario.start;
+/** Unlike `<Show>`, a reading or a still that names no run is about the first one. */
+const cueInScriptedRun = (reference: OptionalTimeReference): Cue =>
+  loadCue({ ...reference, run: reference.run ?? loadReferencedScenario(reference).tries[0]?.id });
 
 /** Calculates the value that a `<Reading>` shows at the time `at` (default: the end of the run). */
 export function calculateInlineRunValue(
   name: RunMetricName,
-  { at, ...reference }: ScriptedRunReference & { readonly at?: string | undefined },
-): ReturnType<typeof runMetricForDisplay> & { readonly after: Milliseconds | undefined } {
-  const after = at === undefined ? undefined : parseTimeAfterFirstAction(at);
-  const value = runMetricForDisplay(name, executeReferencedRun(reference).run, after);
-  return { ...value, text: withUnitsSpelledOut(value.text), after };
+  reference: OptionalTimeReference,
+): ReturnType<typeof runMetricForDisplay> {
+  const { run, at } = cueInScriptedRun(reference);
+  const after = reference.at === undefined ? undefined : at - startOfRun(run);
+  const value = runMetricForDisplay(name, run, after);
+  return { ...value, text: withUnitsSpelledOut(value.text) };
 }
 
 /** Returns the cluster diagram's data at a time in a simulation run, and the formatted time. */
-export function staticDiagramFrameAt({ at, ...reference }: ScriptedRunTimeReference): {
+export function staticDiagramFrameAt(reference: ScriptedRunTimeReference): {
   frame: Frame;
   time: string;
 } {
-  const { run } = executeReferencedRun(reference);
-  const from = startOf(run);
-  const instant = from + parseTimeAfterFirstAction(at);
-  return { frame: run.frameAt(instant), time: describeElapsedTime(instant, from) };
-}
-
-export function timeAttributeProblems({ value, location }: AttributeWithLocation): Problem[] {
-  const message =
-    catchErrorMessage(() => parseTimeAfterFirstAction(value), DurationError) ??
-    (parseTimeAfterFirstAction(value) > LIMITS.longestRun &&
-      `"${value}" exceeds the maximum run length of 11 years`);
-  return message ? [{ ...location, message }] : [];
+  const { run, at } = cueInScriptedRun(reference);
+  return { frame: run.frameAt(at), time: describeElapsedTime(at, startOfRun(run)) };
 }
 
 /** Finds an MDX tag's scenario from its `scenario` attribute or the simulation it refers to. */
@@ -80,7 +65,7 @@ export function resolveFigureScenario(
   use: MdxComponentUsage,
   simulations: ArticleSimulations,
   library: ScenarioLibrary,
-): { plan: Plan | null; problems: Problem[] } {
+): ReferencedSimulation {
   const { scenario } = use.attributes;
   if (scenario) {
     const plan = library.plans.get(scenario.value) ?? null;
@@ -95,13 +80,14 @@ export function staticFigureProblems(
   simulations: ArticleSimulations,
   library: ScenarioLibrary,
 ): Problem[] {
-  const { run, at, show } = use.attributes;
-  const { plan, problems } = resolveFigureScenario(use, simulations, library);
+  const { show } = use.attributes;
+  const { plan, first, problems } = resolveFigureScenario(use, simulations, library);
   if (show?.value === 'databases' && plan?.storageGroups.length === 0) {
     const message = 'this scenario has no replicated storage group; use one that has, such as lcr';
     return [{ ...show.location, message }];
   }
-  return [...problems, ...unknownRunProblems(plan, run), ...(at ? timeAttributeProblems(at) : [])];
+  const defaultRun = use.component === 'Reading' ? first : undefined;
+  return [...problems, ...runAndTimeProblems(use.attributes, plan, defaultRun)];
 }
 
 /** Checks the scenario, run and time of the article's thumbnail (the `still` front matter key). */
@@ -113,11 +99,10 @@ export function thumbnailProblems(
     const value = still[key];
     return value === undefined ? undefined : { value, location: locationOf(['still', key]) };
   };
-  const at = valueOf('at');
+  const plan = plans.get(still.scenario ?? '') ?? null;
   return [
     ...unknownNameProblems(locationOf(['still', 'scenario']), still.scenario, 'scenario', ids),
-    ...unknownRunProblems(plans.get(still.scenario ?? '') ?? null, valueOf('run')),
-    ...(at ? timeAttributeProblems(at) : []),
+    ...runAndTimeProblems({ run: valueOf('run'), at: valueOf('at') }, plan),
   ];
 }
 

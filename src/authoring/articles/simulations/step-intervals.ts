@@ -1,47 +1,51 @@
-import { actionsOfScriptedRun, formatAction, getById, planOf, type Scenario } from '#model';
+import { formatAction, type Milliseconds, type Plan } from '#model';
 import { withAuthorNames } from '#model/schema';
+import { startOfRun, TIME_NAMES } from '#presentation';
 import type { Problem } from '../../problems.ts';
-import type { AttributeWithLocation, MdxComponentUsage } from '../mdx-component-usages.ts';
-import { parseTimeAfterFirstAction, timeAttributeProblems } from './static-figures.ts';
+import type { MdxComponentUsage } from '../mdx-component-usages.ts';
+import { resolveCue } from './cue.ts';
+import { formatTime, runAndTimeProblems, valuesOf } from './time-checks.ts';
 
-/** Returns an attribute's time, or infinity if it is missing, invalid or "end". */
-const timeOf = (time: AttributeWithLocation | undefined): number =>
-  time && timeAttributeProblems(time).length === 0
-    ? parseTimeAfterFirstAction(time.value)
-    : Infinity;
+/** Returns the time from which a step plays, or infinity if its attributes are invalid. */
+function startOfStep(attributes: MdxComponentUsage['attributes'], plan: Plan): Milliseconds {
+  if (runAndTimeProblems(attributes, plan).length > 0) return Infinity;
+  return resolveCue(plan, valuesOf(attributes)).from ?? Infinity;
+}
 
-/** Avoids the fractions of `formatDuration`, which writes 177 s as "2.95m". */
-const formatTime = (time: number): string =>
-  time > 0 && time % 60_000 === 0 ? `${time / 60_000}m` : `${time / 1_000}s`;
-
-/** Reports a valid step that plays no action, or that also shows an action that belongs to a later step. */
+/** Reports a step with valid times that plays no action, or that also shows an action that belongs to a later step. */
 export function stepIntervalProblems(
-  { attributes: { run, from, at } }: MdxComponentUsage,
+  { attributes }: MdxComponentUsage,
   later: readonly MdxComponentUsage[],
-  scenario: Scenario,
+  plan: Plan,
 ): Problem[] {
+  const { run, from, at } = attributes;
   const place = at ?? from;
   if (!run || !place) return [];
-  const plan = planOf(scenario);
-  const actions = actionsOfScriptedRun(plan, getById(scenario.tries, run.value))
+  const cue = resolveCue(plan, valuesOf(attributes));
+  const end = at ? cue.at - startOfRun(cue.run) : Infinity;
+  const start = cue.from ?? end;
+  if (from && start > end) {
+    const message = `"from" is later than "at"; both count from the run's first action, so make "at" later than ${from.value}`;
+    return [{ ...from.location, message }];
+  }
+  const actions = cue.run.execution.run.actions
     .toSorted((a, b) => a.at - b.at)
     .map((timed, _index, [first = timed]) => ({
       time: timed.at - first.at,
       text: withAuthorNames(plan, formatAction(timed.action)),
     }));
-  const start = timeOf(from ?? at);
-  const end = timeOf(at);
   const shown = actions.filter(({ time }) => time >= start && time <= end);
-  if (from && shown.length === 0) {
+  // A named time, such as a phase, need not be the time of an action.
+  if (from && shown.length === 0 && !TIME_NAMES.includes(from.value)) {
     const times = actions.map(({ time, text }) => `from="${formatTime(time)}" (${text})`);
     const message = `Simulate plays no action between ${from.value} and ${at?.value ?? 'the end'}; remove "from", or use the time of an action, measured from the first one: ${times.join(', ')}`;
     return [{ ...from.location, message, canPreview: true }];
   }
   const next = later.find(
-    ({ component, attributes }) =>
-      component === 'Walkthrough' || (component === 'Step' && attributes['from']),
+    (use) =>
+      use.component === 'Walkthrough' || (use.component === 'Step' && use.attributes['from']),
   )?.attributes;
-  const nextStart = next?.['run']?.value === run.value ? timeOf(next['from']) : Infinity;
+  const nextStart = next?.['run']?.value === run.value ? startOfStep(next, plan) : Infinity;
   const isNextLater = from ? nextStart > start : nextStart === start;
   const extra = shown.find(
     ({ time }) => (isNextLater && time >= nextStart) || (time === end && time !== shown[0]?.time),

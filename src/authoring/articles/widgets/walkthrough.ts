@@ -1,4 +1,3 @@
-import { planOf } from '#model';
 import { didYouMean, suggestOneOf } from '#model/schema';
 import {
   checksOf,
@@ -9,11 +8,10 @@ import {
 } from '#widgets/walkthrough/index.ts';
 import { DEFAULT_WALKTHROUGH_ID } from '#widgets/walkthrough/widget.ts';
 import { unknownNameProblems, type Problem } from '../../problems.ts';
-import { loadBuiltInScenario, type ScenarioLibrary } from '../../scenarios/load.ts';
+import { cachedPlanOf, loadBuiltInScenario, type ScenarioLibrary } from '../../scenarios/load.ts';
 import type { MdxComponentUsage } from '../mdx-component-usages.ts';
-import { unknownRunProblems } from '../simulations/simulation-checks.ts';
-import { parseTimeAfterFirstAction, timeAttributeProblems } from '../simulations/static-figures.ts';
 import { stepIntervalProblems } from '../simulations/step-intervals.ts';
+import { runAndTimeProblems } from '../simulations/time-checks.ts';
 
 const problemAt = (
   { location }: Pick<MdxComponentUsage, 'location'>,
@@ -54,26 +52,12 @@ function figureProblems(
   return scenario ? unknownNameProblems(scenario.location, scenario.value, 'scenario', ids) : [];
 }
 
-function timeProblems({ attributes: { run, at, from } }: MdxComponentUsage): Problem[] {
+function stateProblems(use: MdxComponentUsage, source: WalkthroughSource): Problem[] {
+  const { stage, run, at, from } = use.attributes;
   const time = at ?? from;
   if (time && !run)
     return problemAt(time, 'a time needs a scripted run; add run="…" or remove the time');
-  const end = at?.value === 'end' ? undefined : at;
-  const problems = [from, end].flatMap((attribute) =>
-    attribute ? timeAttributeProblems(attribute) : [],
-  );
-  if (problems.length > 0 || !from || !end) return problems;
-  return parseTimeAfterFirstAction(from.value) > parseTimeAfterFirstAction(end.value)
-    ? problemAt(
-        from,
-        `"from" is later than "at"; both count from the run's first action, so make "at" later than ${from.value}`,
-      )
-    : [];
-}
-
-function stateProblems(use: MdxComponentUsage, source: WalkthroughSource): Problem[] {
-  const { stage, run } = use.attributes;
-  if (!stage) return unknownRunProblems(planOf(source.scenario), run);
+  if (!stage) return runAndTimeProblems(use.attributes, cachedPlanOf(source.scenario));
   if (run)
     return problemAt(
       run,
@@ -90,11 +74,16 @@ function stateProblems(use: MdxComponentUsage, source: WalkthroughSource): Probl
 
 /** Checks that a step whose state is valid has output to show. */
 function outputProblems(use: MdxComponentUsage, source: WalkthroughSource): Problem[] {
-  const { check, stage, run, at } = use.attributes;
+  const { check, stage, run, at, from } = use.attributes;
   if (!check) return [];
   const checks = checksOf(source);
   const isKnown = Object.hasOwn(checks, check.value);
-  const state = stageOf(source, { stage: stage?.value, run: run?.value, at: at?.value });
+  const state = stageOf(source, {
+    stage: stage?.value,
+    run: run?.value,
+    at: at?.value,
+    from: from?.value,
+  });
   if (isKnown && outputOf(source, check.value, state) !== '') return [];
   const available = Object.keys(checks).filter(
     (name) => source.set?.checks[name] ?? outputOf(source, name, stageOf(source, {})),
@@ -130,12 +119,11 @@ export function walkthroughProblems(
     const problems = [
       ...(figure === use ? figureProblems(use, earlier, library) : []),
       ...(source ? stateProblems(use, source) : []),
-      ...timeProblems(use),
     ];
     if (!source || problems.length > 0) return problems;
     return [
       ...outputProblems(use, source),
-      ...stepIntervalProblems(use, uses.slice(index + 1), source.scenario),
+      ...stepIntervalProblems(use, uses.slice(index + 1), cachedPlanOf(source.scenario)),
     ];
   });
 }

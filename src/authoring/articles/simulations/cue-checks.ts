@@ -1,0 +1,132 @@
+// Checks `<Do>` and `<Show>`.
+import { ActionError, formatAction, parseAction, RunLimitError, type Plan } from '#model';
+import { parseActionWithHints, parseTimedActionWithHints } from '#model/schema';
+import { catchErrorMessage, type Problem } from '../../problems.ts';
+import { describeRefusedActions } from '../../refused-actions.ts';
+import type { MdxComponentUsage } from '../mdx-component-usages.ts';
+import { attentionProblems } from './attention.ts';
+import { resolveCue, timedActionsOf } from './cue.ts';
+import { describeFollowUp } from './follow-up-action.ts';
+import { impliedRunProblems } from './implied-run.ts';
+import { actionTextsOf, planWithRunFirst, runTimedActions } from './run-reference.ts';
+import {
+  findReferencedSimulation,
+  unknownRunProblems,
+  type ArticleSimulations,
+} from './simulation-checks.ts';
+import { invalidTimeProblems, timesInRunProblems, valuesOf } from './time-checks.ts';
+
+/** Checks that the action of a `<Do>` is valid, and that its scripted run performs it. */
+function actionProblems({ attributes }: MdxComponentUsage, plan: Plan | null): Problem[] {
+  const { action, run } = attributes;
+  if (!action || !plan) return [];
+  const error = catchErrorMessage(() => parseActionWithHints(plan, action.value), ActionError);
+  if (error) return [{ ...action.location, message: error }];
+  const script = plan.scenario.tries.find(({ id }) => id === run?.value);
+  if (
+    !script ||
+    actionTextsOf(plan, script).includes(formatAction(parseAction(plan, action.value)))
+  )
+    return [];
+  const choices = new Set(script.do.map((text) => `"${text.replace(/^\S+\s+/, '')}"`));
+  const message = `the run "${script.id}" does not perform "${action.value}"; add it to the run’s "do" list, or name one of the run’s actions: ${[...choices].join(', ')}`;
+  return [{ ...action.location, message }];
+}
+
+function timedActionProblems({ attributes }: MdxComponentUsage, plan: Plan | null): Problem[] {
+  const { do: actions, run } = attributes;
+  if (!actions || !plan) return [];
+  if (run)
+    return [
+      {
+        ...actions.location,
+        message: 'the "run" and "do" attributes cannot be used together; remove one of them',
+      },
+    ];
+  return timedActionsOf(actions.value).flatMap((text) => {
+    const message = catchErrorMessage(() => parseTimedActionWithHints(plan, text), ActionError);
+    return message ? [{ ...actions.location, message }] : [];
+  });
+}
+
+function playProblems({ attributes }: MdxComponentUsage, plan: Plan | null): Problem[] {
+  const { play, run, do: actions } = attributes;
+  if (!play) return [];
+  const problem = (message: string): Problem[] => [{ ...play.location, message }];
+  if (run ?? actions)
+    return problem(
+      `"play" shows normal operation, which has no actions; remove "play" or "${run ? 'run' : 'do'}"`,
+    );
+  return plan?.copies.length === 0
+    ? problem(`scenario "${plan.scenario.id}" has no passive copy to ship logs to; remove "play"`)
+    : [];
+}
+
+/** Reports refused and endless actions in a valid tag that does not name a scripted run. */
+function refusedActionProblems(
+  { attributes }: MdxComponentUsage,
+  earlierButtons: readonly MdxComponentUsage[],
+  plan: Plan,
+): Problem[] {
+  const { action, do: actions, run } = attributes;
+  const attribute = action ?? actions;
+  if (run || !attribute) return [];
+  const timedActions = action
+    ? [`0s ${formatAction(parseAction(plan, action.value))}`]
+    : timedActionsOf(attribute.value);
+  const { location } = attribute;
+  try {
+    const { execution } = runTimedActions(plan, timedActions);
+    // A button whose action is refused does not do what its words say.
+    const isWarning = !action || execution.refusals.length === 0;
+    const followUp = isWarning
+      ? undefined
+      : describeFollowUp(attribute.value, earlierButtons, plan);
+    return describeRefusedActions(execution).map(({ message }) => ({
+      ...location,
+      message: followUp ?? message,
+      isWarning,
+      canPreview: true,
+    }));
+  } catch (error) {
+    if (!(error instanceof RunLimitError)) throw error;
+    return [{ ...location, message: `these actions cannot be simulated: ${error.message}` }];
+  }
+}
+
+/** Warns if the player cannot reach the time in a valid tag. A lasting outage has no end. */
+function lateTimeWarnings({ attributes }: MdxComponentUsage, plan: Plan): Problem[] {
+  const { at } = attributes;
+  if (!at) return [];
+  const { run, at: instant } = resolveCue(plan, valuesOf(attributes));
+  const message = `${at.value} is after the end of the run, so the simulation shows the end; use an earlier time or at="end"`;
+  return run.staysDown || instant <= run.end ? [] : [{ ...at.location, message, isWarning: true }];
+}
+
+/** @param uses all the components of the article */
+export function doOrShowProblems(
+  use: MdxComponentUsage,
+  uses: readonly MdxComponentUsage[],
+  simulations: ArticleSimulations,
+): Problem[] {
+  const { plan, first, problems } = findReferencedSimulation(use, simulations);
+  const errors = [
+    ...problems,
+    ...actionProblems(use, plan),
+    ...unknownRunProblems(plan, use.attributes['run']),
+    ...timedActionProblems(use, plan),
+    ...invalidTimeProblems(use.attributes),
+    ...playProblems(use, plan),
+    ...attentionProblems(use, plan),
+  ];
+  if (!plan || errors.length > 0) return errors;
+  const earlierButtons = uses
+    .slice(0, uses.indexOf(use))
+    .filter(({ component, section }) => component === 'Do' && section === use.section)
+    .filter((button) => findReferencedSimulation(button, simulations).plan === plan);
+  const playedPlan = planWithRunFirst(plan, first);
+  const runProblems = refusedActionProblems(use, earlierButtons, plan);
+  if (runProblems.length === 0) runProblems.push(...timesInRunProblems(use.attributes, playedPlan));
+  if (runProblems.length === 0) runProblems.push(...lateTimeWarnings(use, playedPlan));
+  return [...impliedRunProblems(use, plan), ...runProblems];
+}

@@ -1,0 +1,137 @@
+// A cue is a tag, such as `<Do>` or `<Show>`, that names a run and times in it.
+import {
+  formatAction,
+  parseAction,
+  planOf,
+  type Instant,
+  type Milliseconds,
+  type Plan,
+  type ScriptedRun,
+} from '#model';
+import {
+  aftermathAt,
+  buildShareLinkFragment,
+  describeElapsedTime,
+  eventThatDecidedOutcome,
+  startOfRun,
+  TIME_NAMES,
+  timeInRun,
+  type Frame,
+  type NarratedRun,
+} from '#presentation';
+import {
+  loadReferencedScenario,
+  runTimedActions,
+  scriptedRunOfLink,
+  type ScenarioNameAndFirstRun,
+} from './run-reference.ts';
+
+type TimeAttribute = 'at' | 'from' | 'until';
+
+/** Without `run`, `action` and `do`, a cue names the initial state. */
+export type CueAttributes = Readonly<
+  Partial<Record<'run' | 'action' | 'do' | TimeAttribute, string | undefined>>
+>;
+
+interface CueRun {
+  /** The scripted run that the cue plays, if it plays one. */
+  readonly script: ScriptedRun | undefined;
+  readonly timedActions: readonly string[];
+}
+
+export interface Cue extends CueRun {
+  readonly run: NarratedRun;
+  /** The instant that the figure shows when the reader scrolls to the cue. */
+  readonly at: Instant;
+  /** The part of the run that a click plays, measured from the first action. */
+  readonly from: Milliseconds | undefined;
+  readonly until: Milliseconds | undefined;
+}
+
+/** Thrown for a named time that does not occur in the cue's run. */
+export class MissingTimeError extends Error {
+  readonly attribute: TimeAttribute;
+
+  constructor(attribute: TimeAttribute, name: string, available: readonly string[]) {
+    super(
+      `this run has no "${name}" moment after the tag’s action; use a time such as "25s", or one of these names: ${available.join(', ')}`,
+    );
+    this.attribute = attribute;
+  }
+}
+
+/** Splits `0s hang SQL1, 8s wake SQL1` into its timed actions. */
+export const timedActionsOf = (text: string | undefined): string[] => text?.split(/,\s+/) ?? [];
+
+function runOfCue(plan: Plan, { run, action, do: actions }: CueAttributes): CueRun {
+  const script = action
+    ? scriptedRunOfLink(plan, action, run)
+    : plan.scenario.tries.find(({ id }) => id === run);
+  if (run !== undefined && !script)
+    throw new Error(`${plan.scenario.id} has no "try" entry ${run}`);
+  const ownActions = action ? [`0s ${formatAction(parseAction(plan, action))}`] : undefined;
+  return { script, timedActions: script?.do ?? ownActions ?? timedActionsOf(actions) };
+}
+
+/** Returns the times at which a run performs an action, in order, measured from its first action. */
+function timesOfAction(run: NarratedRun, text: string): Milliseconds[] {
+  const wanted = formatAction(parseAction(run.plan, text));
+  return run.execution.run.actions
+    .filter(({ action }) => formatAction(action) === wanted)
+    .map(({ at }) => Math.max(0, at - startOfRun(run)))
+    .toSorted((a, b) => a - b);
+}
+
+/** Returns the time of a button's action. If the run repeats it, a typed time picks the last one up to then. */
+function timeOfOwnAction(run: NarratedRun, { action, from, at }: CueAttributes): Milliseconds {
+  const times = action ? timesOfAction(run, action) : [];
+  const [first = 0] = times;
+  // A button that names the first action plays the whole run, whichever moment it shows.
+  const choice = from ?? (first > 0 ? at : undefined);
+  const limit = choice && !TIME_NAMES.includes(choice) ? timeInRun(run, choice) : undefined;
+  return times.findLast((time) => time <= (limit ?? first)) ?? first;
+}
+
+/** Returns the instant at which an action's effects are over, or the last one before the next action. */
+function resultOfAction(run: NarratedRun, time: Milliseconds): Instant {
+  const start = startOfRun(run);
+  const beforeNext = start + (timeInRun(run, 'next-action', time) ?? Infinity);
+  return Math.min(aftermathAt(run.execution, start + time).endsAt, beforeNext, run.end);
+}
+
+/** Works out a cue's run and times, with their defaults. Throws `MissingTimeError`. */
+export function resolveCue(plan: Plan, attributes: CueAttributes): Cue {
+  const cueRun = runOfCue(plan, attributes);
+  const run = runTimedActions(plan, cueRun.timedActions);
+  const timeOf = (attribute: TimeAttribute, since: Milliseconds): Milliseconds | undefined => {
+    const text = attributes[attribute];
+    if (text === undefined) return undefined;
+    const time = timeInRun(run, text, since);
+    // Without a next action, playback has no limit.
+    if (time !== undefined || (attribute === 'until' && text === 'next-action')) return time;
+    const available = TIME_NAMES.filter((name) => timeInRun(run, name, since) !== undefined);
+    throw new MissingTimeError(attribute, text, available);
+  };
+  const own = timeOfOwnAction(run, attributes);
+  const from = timeOf('from', own) ?? (own > 0 ? own : undefined);
+  const until = timeOf('until', Math.max(own, from ?? 0));
+  const shown = timeOf('at', attributes.action ? own : (from ?? 0));
+  const start = startOfRun(run);
+  if (shown !== undefined) return { ...cueRun, run, from, until, at: start + shown };
+  const at = own > 0 ? resultOfAction(run, own) : (eventThatDecidedOutcome(run)?.at ?? start);
+  return { ...cueRun, run, from, until, at };
+}
+
+/** Resolves a cue in a scenario that is given by name. */
+export const loadCue = (cue: ScenarioNameAndFirstRun & CueAttributes): Cue =>
+  resolveCue(planOf(loadReferencedScenario(cue)), cue);
+
+/** Returns the URL fragment that opens the simulation in a cue's state. */
+export const linkToCue = ({ run, at }: Cue): string =>
+  buildShareLinkFragment(run.execution.run, at);
+
+/** Returns the diagram frame of a cue's state, and the time since any first action. */
+export function frameOfCue({ run, at }: Cue): { frame: Frame; time: string | undefined } {
+  const time = run.firstActionAt === null ? undefined : describeElapsedTime(at, run.firstActionAt);
+  return { frame: run.frameAt(at), time };
+}

@@ -1,0 +1,44 @@
+import { ActionError, formatAction, parseAction, type Plan } from '#model';
+import { catchErrorMessage } from '../../problems.ts';
+import type { MdxComponentUsage } from '../mdx-component-usages.ts';
+import { actionTextsOf } from './run-reference.ts';
+
+/** Long enough for a failover to finish, and for a server to start. */
+const MINUTES_BETWEEN_ACTIONS = 10;
+
+/** True if a list has some items in their order, whatever comes between them. */
+function hasInOrder(list: readonly string[], [item, ...rest]: readonly string[]): boolean {
+  if (item === undefined) return true;
+  const index = list.indexOf(item);
+  return index >= 0 && hasInOrder(list.slice(index + 1), rest);
+}
+
+/**
+ * Explains how to make a `<Do>` without `run` continue from the buttons before it.
+ * @param earlier the earlier buttons of its section that act on the same simulation
+ */
+export function describeFollowUp(
+  action: string,
+  earlier: readonly MdxComponentUsage[],
+  plan: Plan,
+): string | undefined {
+  const actions = earlier
+    .flatMap(({ attributes }) => attributes['action']?.value ?? [])
+    .filter((text) => !catchErrorMessage(() => parseAction(plan, text), ActionError));
+  if (actions.length === 0) return undefined;
+  actions.push(action);
+  const wanted = actions.slice(-2).map((text) => formatAction(parseAction(plan, text)));
+  const scripts = plan.scenario.tries.filter((script) =>
+    hasInOrder(actionTextsOf(plan, script), wanted),
+  );
+  const previousRun = earlier.at(-1)?.attributes['run']?.value;
+  const script = scripts.find(({ id }) => id === previousRun) ?? scripts[0];
+  const id = script?.id ?? action.trim().toLowerCase().replaceAll(/\W+/g, '-');
+  const timedActions = actions.map(
+    (text, index) => `${index === 0 ? '0s' : `${index * MINUTES_BETWEEN_ACTIONS}m`} ${text}`,
+  );
+  const entry = script
+    ? ''
+    : `add { id: ${id}, label: ${actions.join(' then ')}, do: [${timedActions.join(', ')}] } to the "try" list of scenario "${plan.scenario.id}", and `;
+  return `"${action}" has no effect, because a <Do> without "run" starts from the initial state; to continue after "${actions.at(-2)}", ${entry}write <Do action="${action}" run="${id}">`;
+}
