@@ -41,7 +41,7 @@ for (const [viewport, device] of [
       const player = new PlayerDriver(page, 'dag-two-sites');
       await player.ready();
       await page.getByRole('combobox', { name: /DAC/ }).selectOption({ label: 'on' });
-      await player.inlineAction('cut link').press('Enter');
+      await player.inlineAction('power-off MBX1').press('Enter');
       await expect(player.sentence).toContainText('DAC mode');
       await expect(player.root).not.toContainText(/split-brain/i);
       await expect.poll(() => panelProblemsOf(player.root)).toEqual([]);
