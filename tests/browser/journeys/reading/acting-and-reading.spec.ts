@@ -77,6 +77,18 @@ test('An inline repair continues the waiting run, and warns that one copy is lef
   await expect(player.root.locator('.pinned-caption .run-warning')).toBeInViewport();
 });
 
+test('A repair that is selected before its failure plays the run from the repair', async ({
+  page,
+}) => {
+  await page.goto('articles/local-continuous-replication/');
+  const player = new PlayerDriver(page, 'lcr-disks');
+  const repair = player.inlineAction('activate-copy SG1');
+  await scrollToReadingLine(repair);
+  await player.expectState({ service: 'down' });
+  await repair.press('Enter');
+  await player.expectState({ service: 'online', playing: false });
+});
+
 test('The text says when it rewinds the run that the reader has watched', async ({ page }) => {
   await page.goto('articles/high-availability-fundamentals/');
   const player = new PlayerDriver(page, 'all-faults-scc');
