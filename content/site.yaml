@@ -16,8 +16,8 @@
 #   - { title: About, url: /about/ } # Needs the file content/pages/about.md
 # footerLinks:
 #   - { title: Contact, url: 'mailto:you@example.org' }
-# hiddenLinks: [playground, compare, troubleshoot] # In the header, footer and home page
-# omit: [author-guide, unused-embeds] # Leaves these pages out of the built site
+# hiddenLinks: [playground, compare, troubleshoot] # No menu or button leads to these pages
+# omit: [playground, compare, products, troubleshoot, author-guide, unused-embeds] # Not published
 
 # tagline: The text after the name in the browser tab
 # description: A summary for search engines and feeds.

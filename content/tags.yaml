@@ -34,7 +34,7 @@
 - id: Exchange 2007
   slug: exchange-2007
   title: Exchange 2007
-  description: High availability and disaster recovery in Exchange Server 2007 with LCR, SCC, CCR and SCR.
+  description: High availability and disaster recovery in Exchange Server 2007.
 - id: SQL Server
   slug: sql-server
   title: SQL Server

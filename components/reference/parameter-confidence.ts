@@ -3,6 +3,7 @@ import {
   PARAMETER_NAMES,
   WINDOWS_VERSION_NAMES,
   parameterDefaultOf,
+  type ParameterName,
   type SourceConfidenceLevel,
 } from '#model/parameters';
 import type { Table } from '#widgets/widget.ts';
@@ -40,21 +41,21 @@ export const CONFIDENCE_LEVELS: Readonly<Record<SourceConfidenceLevel, Confidenc
 /** The simulated Windows versions, oldest first, each with its display name. */
 export const WINDOWS_VERSIONS = Object.entries(WINDOWS_VERSION_NAMES) as [Profile, string][];
 
-const countAtLevel = (profile: Profile, level: string): number =>
-  PARAMETER_NAMES.filter((name) => parameterDefaultOf(name, profile).confidence === level).length;
+const countAtLevel = (names: readonly ParameterName[], profile: Profile, level: string): number =>
+  names.filter((name) => parameterDefaultOf(name, profile).confidence === level).length;
 
 /** The confidence levels that at least one default has, each with its key. */
 export const USED_CONFIDENCE_LEVELS = Object.entries(CONFIDENCE_LEVELS).filter(([level]) =>
-  WINDOWS_VERSIONS.some(([profile]) => countAtLevel(profile, level) > 0),
+  WINDOWS_VERSIONS.some(([profile]) => countAtLevel(PARAMETER_NAMES, profile, level) > 0),
 );
 
 /** Counts the parameters at each confidence level, with one row for each Windows version. */
-export function countParametersByConfidence(): Table {
+export function countParametersByConfidence(names: readonly ParameterName[]): Table {
   return {
     headings: ['Version', ...USED_CONFIDENCE_LEVELS.map(([, { name }]) => name)],
     rows: WINDOWS_VERSIONS.map(([profile, version]) => [
       version,
-      ...USED_CONFIDENCE_LEVELS.map(([level]) => String(countAtLevel(profile, level))),
+      ...USED_CONFIDENCE_LEVELS.map(([level]) => String(countAtLevel(names, profile, level))),
     ]),
   };
 }

@@ -1,5 +1,5 @@
 title: Exchange Server 2007 high availability
-description: High availability means keeping a service running when a component fails. Learn four ways to protect a mail server, and which failures each design cannot survive.
+description: High availability means keeping a service running when a component fails. Learn the ways to protect a mail server, and which failures each design cannot survive.
 parts:
   - title: High availability fundamentals
     description: Uptime, redundancy and failover, starting from one server.

@@ -112,11 +112,23 @@ export const SITE_SETTINGS_SCHEMA = strictMappingSchema('the settings file', {
     v.exactOptional(
       nonEmptyListSchema('sections', oneOf(['playground', 'compare', 'troubleshoot'])),
     ),
-    'The sections to leave out of the header, footer and home page: any of [playground, compare, troubleshoot]. Their pages are still published, and search still finds them',
+    'The sections that the site’s menus and buttons do not lead to: any of [playground, compare, troubleshoot]. Their pages are still published, so search and the links in your text still lead to them',
   ],
   omit: [
-    v.exactOptional(nonEmptyListSchema('kinds of page', oneOf(['author-guide', 'unused-embeds']))),
-    'The pages to leave out of the built site: any of [author-guide, unused-embeds]. An embedded page is used if its scenario is in content/scenarios or appears on a published page. The preview keeps every page',
+    v.exactOptional(
+      nonEmptyListSchema(
+        'kinds of page',
+        oneOf([
+          'playground',
+          'compare',
+          'products',
+          'troubleshoot',
+          'author-guide',
+          'unused-embeds',
+        ]),
+      ),
+    ),
+    'The pages to leave out of the built site, with their data, scripts and buttons: any of [playground, compare, products, troubleshoot, author-guide, unused-embeds]. A link to an omitted page becomes plain text. An embedded page is used if its scenario is in content/scenarios or appears on a published page. The preview keeps every page',
   ],
   tagline: [text, 'The text after the name in the title of the home page'],
   description: [text, 'A summary of the site for search engines and feeds'],

@@ -1,35 +1,39 @@
 import { locateProjectContent, type ContentFolder } from './content-files.ts';
-import { articlePaths, articleSlugs, readTexts } from './articles/files.ts';
-import { readArticleFrontMatter } from './articles/front-matter-schema.ts';
-import { articleSlugOfUrl, staticPagePaths } from './articles/links/links.ts';
+import { articleSlugs } from './articles/files.ts';
+import { articleSlugOfUrl, pagePathOfUrl, staticPagePaths } from './articles/links/links.ts';
+import { sectionsNamed } from './optional-sections.ts';
+import { productPagePaths } from './products/load.ts';
 import { readSiteSettings } from './site-settings.ts';
-import { findWithheldContent } from './withheld/index.ts';
+import { findWithheldContent, type WithheldContent } from './withheld/index.ts';
 
-/** Returns the URL paths of the author guide if the settings omit it. The owner's own files are not among them. */
-export function omittedPagePaths(
-  content: ContentFolder = locateProjectContent(),
-): readonly string[] {
-  const { omit = [] } = readSiteSettings(content).settings;
-  return omit.includes('author-guide')
-    ? staticPagePaths().filter((path) => path.startsWith('/authors/'))
-    : [];
+/** Returns the URL paths of the pages in some optional sections. The owner's own files are not among them. */
+function pagePathsIn(names: readonly string[] | undefined, content: ContentFolder): string[] {
+  const pages = [...staticPagePaths(), ...productPagePaths(content)];
+  return sectionsNamed(names).flatMap(({ path }) => pages.filter((page) => page.startsWith(path)));
 }
+
+/** Returns the URL paths of the pages that the `omit` setting names. */
+export const omittedPagePaths = (content: ContentFolder = locateProjectContent()): string[] =>
+  pagePathsIn(readSiteSettings(content).settings.omit, content);
 
 /** Returns a function that tells whether a URL from the site root leads to a page that only the preview has. */
 export function unpublishedLinkMatcher(
   content: ContentFolder = locateProjectContent(),
+  { articles, series }: WithheldContent = findWithheldContent(content),
 ): (url: string) => boolean {
-  const drafts = new Set(
-    [...readTexts(content, articlePaths(content))]
-      .filter(([, file]) => readArticleFrontMatter(file).data.draft)
-      .map(([slug]) => slug),
-  );
-  const omitted = new Set([
-    ...omittedPagePaths(content),
-    ...findWithheldContent(content).series.map((slug) => `/series/${slug}/`),
-  ]);
-  return (url) =>
-    drafts.has(articleSlugOfUrl(url)) || omitted.has(url.replace(/\/?(?:[?#].*)?$/, '/'));
+  const pages = [...omittedPagePaths(content), ...series.map((slug) => `/series/${slug}/`)];
+  return (url) => articles.includes(articleSlugOfUrl(url)) || pages.includes(pagePathOfUrl(url));
+}
+
+/** Returns a function that tells whether a URL from the site root leads to a section in `hiddenLinks`. */
+export function hiddenLinkMatcher(
+  content: ContentFolder = locateProjectContent(),
+): (url: string) => boolean {
+  const { hiddenLinks = [] } = readSiteSettings(content).settings;
+  // The header's Compare link stands for both comparisons.
+  const names = hiddenLinks.flatMap((name) => (name === 'compare' ? [name, 'products'] : name));
+  const pages = pagePathsIn(names, content);
+  return (url) => pages.includes(pagePathOfUrl(url));
 }
 
 /** True if a URL from the site root leads to the page of an article that does not exist. */

@@ -1,8 +1,9 @@
 // Takes the pages that the owner does not publish, and the links to them, out of a built site.
-import { readdirSync, rmdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { EMBED_FOLDER } from './headers.ts';
+import { EMBED_FOLDER, isHashedAsset } from './headers.ts';
 import { parseHtmlPage, type HtmlPage } from './html-page.ts';
+import { createFileFinder } from './offline/page-files.ts';
 import { readSiteFiles, urlPathOfPage } from './site-files.ts';
 
 export interface Omissions {
@@ -12,10 +13,27 @@ export interface Omissions {
   readonly embeddedScenarios?: readonly string[] | undefined;
 }
 
-/** Turns each link to an unpublished page into plain text. Call it before the page's URLs are made relative. */
-export function unlinkUnpublished(page: HtmlPage, isUnpublished: (url: string) => boolean): void {
+export interface LinkRules {
+  /** True for a URL from the site root whose page only the preview has. */
+  readonly isUnpublished?: (url: string) => boolean;
+  /** True for a URL from the site root that the site does not point readers to. */
+  readonly isHidden?: (url: string) => boolean;
+}
+
+/**
+ * Removes each `see-also` element that links to an unpublished or hidden page, and turns the other
+ * links to unpublished pages into plain text. Call it before the page's URLs are made relative.
+ */
+export function unlinkUnpublished(page: HtmlPage, { isUnpublished, isHidden }: LinkRules): void {
+  for (const pointer of page.querySelectorAll('.see-also')) {
+    const urls = pointer.querySelectorAll('a').map((link) => link.getAttribute('href') ?? '');
+    if (!urls.some((url) => isUnpublished?.(url) || isHidden?.(url))) continue;
+    const { parentNode } = pointer;
+    pointer.remove();
+    if (parentNode?.matches('p, li') && parentNode.innerHTML.trim() === '') parentNode.remove();
+  }
   for (const link of page.querySelectorAll('a[href]')) {
-    if (!isUnpublished(link.getAttribute('href') ?? '')) continue;
+    if (!isUnpublished?.(link.getAttribute('href') ?? '')) continue;
     // The element stays, because it can be the target of another link.
     link.tagName = 'span';
     link.removeAttribute('href');
@@ -62,6 +80,22 @@ function removeUnusedEmbeds(folder: string, keptScenarios: readonly string[]): v
     else for (const reference of referencesOf(page)) used.add(reference);
   }
   for (const [url, path] of embeds) if (!used.has(url)) removePage(join(folder, path));
+}
+
+/** Deletes the bundled scripts that nothing on the site loads, such as those of omitted pages. */
+export function removeUnusedScripts(folder: string, publicFolder: string): void {
+  const files = readSiteFiles(folder);
+  const scripts = files.filter(
+    ({ path }) =>
+      isHashedAsset(path) && path.endsWith('.js') && !existsSync(join(publicFolder, path)),
+  );
+  const scriptsOf = createFileFinder(scripts);
+  const used = new Set(
+    files
+      .filter((file) => /\.(?:html|m?js)$/.test(file.path) && !scripts.includes(file))
+      .flatMap(scriptsOf),
+  );
+  for (const script of scripts) if (!used.has(script)) rmSync(join(folder, script.path));
 }
 
 /** Deletes a page, and the folders that this leaves empty. */

@@ -49,6 +49,14 @@ export function buildSeries(
   return { ...definition, slug, path, href, parts: seriesPartsOf(slug, parts, articles) };
 }
 
+/** Leaves out the parts that have a draft and no published article, and renumbers the others. */
+export function withoutWithdrawnParts(series: Series, partsWithDrafts: readonly number[]): Series {
+  const parts = series.parts
+    .filter((part) => hasArticle(part) || !partsWithDrafts.includes(part.number))
+    .map((part, index) => ({ ...part, number: index + 1 }));
+  return { ...series, parts };
+}
+
 const hasArticle = ({ articles }: SeriesPart): boolean => articles.length > 0;
 
 /** Leaves out each series that has no article, and any next step that leads to one. */
@@ -215,6 +223,14 @@ function nearestPartIn(entries: readonly SeriesEntry[]): SeriesEntry | undefined
 function adjacentItems<Item>(items: readonly Item[], matches: (item: Item) => boolean) {
   const index = items.findIndex(matches);
   return index === -1 ? [] : [items[index - 1], items[index + 1]];
+}
+
+/** Returns the label of a button that opens an article first, such as `Start with part 1`. */
+export function startLabelOf(series: readonly Series[], article: ArticleSummary): string {
+  const part = series
+    .flatMap(({ parts }) => parts)
+    .find(({ articles }) => articles.includes(article));
+  return part ? `Start with part ${part.number}` : 'Start reading';
 }
 
 /** Returns the configured first article, or else the start of a series, or else the newest article. */

@@ -5,6 +5,6 @@ export interface FigureVerdict {
   readonly text: string;
   /** Further lines, such as the reason or the cost. */
   readonly details?: readonly string[];
-  /** A last line that links to a caveat. */
-  readonly link?: { readonly text: string; readonly url: string } | undefined;
+  /** A last line with a caveat, which links to its explanation if the site offers that page. */
+  readonly link?: { readonly text: string; readonly url: string | undefined } | undefined;
 }

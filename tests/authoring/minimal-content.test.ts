@@ -63,16 +63,22 @@ test('tags that are taken from the articles get distinct URLs', () => {
   expect(readTopics(content).tags.map(({ slug }) => slug)).toEqual(['c', 'c-2', 'c-3']);
 });
 
-test('links to drafts share one warning, and a link to a missing article is an error', () => {
+test('one warning lists the links to drafts and omitted pages, and a link to a missing article is an error', () => {
   const content = contentWithOnly({
-    'content/articles/a.md': `${frontMatter('')}[B](/articles/b/), [B](/articles/b/#one)\n[C](/articles/c/)`,
+    'content/articles/a.md': `${frontMatter('')}[B](/articles/b/), [B](/articles/b/#one)\n[C](/articles/c/) [Lab](/playground/)`,
     'content/articles/b.md': `${frontMatter('draft: true\n')}## One`,
-    'content/site.yaml': 'footerLinks: [{ title: B, url: /articles/b/ }]',
+    'content/articles/d.mdx': `${frontMatter('')}D. <span class="see-also">[B](/articles/b/)</span>`,
+    'content/site.yaml': 'footerLinks: [{ title: B, url: /articles/b/ }]\nomit: [playground]',
   });
-  expect(checkContent(content).map(formatProblem)).toEqual([
-    expect.stringMatching(/:6:1: warning: .* 2 more .*"b"/),
-    expect.stringMatching(/:7:1: there is no page/),
+  const [warning, ...errors] = checkContent(content);
+  expect(warning?.isWarning).toBe(true);
+  expect(warning?.message.split('\n  ').slice(1)).toEqual([
+    'content/articles/a.md:6: /articles/b/',
+    'content/articles/a.md:6: /articles/b/#one',
+    'content/articles/a.md:7: /playground/',
+    'content/site.yaml:1: /articles/b/',
   ]);
+  expect(errors.map(formatProblem)).toEqual([expect.stringMatching(/:7:1: there is no page/)]);
 });
 
 test('a failed expectation is an error if pages show the run’s own ending', () => {

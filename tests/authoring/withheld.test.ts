@@ -145,6 +145,41 @@ test('a series has no page while all its articles are unpublished', () => {
   expect(['/series/hidden/', '/series/begun/'].map(isUnpublished)).toEqual([true, false]);
 });
 
+test('a series that is a draft withholds its articles and what they use', () => {
+  expect(
+    withheldWith({
+      'content/series/hidden.yaml': 'draft: true',
+      'content/articles/a.mdx': article(SIMULATION, 'date: 2020-01-01\nseries: hidden'),
+      'content/articles/b.mdx': article(''),
+    }),
+  ).toMatchObject({ articles: ['a'], series: ['hidden'], scenarios: ['outage', 'customer'] });
+});
+
+test('an omitted section withholds the scenarios that only it uses', () => {
+  const { scenarios } = withheldWith({
+    'content/site.yaml': 'omit: [troubleshoot]',
+    'content/symptoms/slow.md': '---\nscenario: outage\n---',
+  });
+  expect(scenarios).toEqual(['outage', 'customer']);
+});
+
+test('a term is withheld if only drafts link to it, and no published text mentions it', () => {
+  const names = ['lease', 'vote', 'witness', 'quorum', 'unused'];
+  const { terms } = withheldWith({
+    ...Object.fromEntries(
+      names.map((name) => [
+        `content/glossary/${name}.md`,
+        `---\nterm: ${name}\ncommonplace: true\nsee: [lease]\n---\nNot a lease.`,
+      ]),
+    ),
+    'content/articles/a.mdx': draft(
+      'A <Term>lease</Term>, [x](/glossary/#vote), <Term of="witness">y</Term>, <Term>quorum</Term>',
+    ),
+    'content/articles/b.mdx': article('A <Term of="witness">third</Term> keeps quorum.'),
+  });
+  expect(terms.toSorted()).toEqual(['lease', 'vote']);
+});
+
 test('npm is told to ignore the withheld scenarios, after the owner’s own rules', () => {
   const path = 'content/scenarios/.npmignore';
   const content = createTempContent({

@@ -2,9 +2,13 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { omittedPagePaths, unpublishedLinkMatcher } from '#authoring';
-import { readSiteFiles } from '#hosting';
-import { removeOmittedPages } from '../../src/hosting/unpublished-pages.ts';
+import { hiddenLinkMatcher, omittedPagePaths, unpublishedLinkMatcher } from '#authoring';
+import { parseHtmlPage, readSiteFiles } from '#hosting';
+import {
+  removeOmittedPages,
+  removeUnusedScripts,
+  unlinkUnpublished,
+} from '../../src/hosting/unpublished-pages.ts';
 
 function folderWith(files: Record<string, string>): string {
   const folder = mkdtempSync(join(tmpdir(), 'omit-'));
@@ -47,6 +51,44 @@ test('an embedded page stays if it is the owner’s, or if a published page uses
     ['index.html', 'embed/by-the-owner.html', ...USED.map(embedPath)].toSorted(),
   );
   expect(existsSync(join(folder, 'authors'))).toBe(false);
+});
+
+test('a script is removed if no page leads to it, unless it is the owner’s file', () => {
+  const kept = {
+    'assets/first.AAAAAAAA.js': 'import("./second.BBBBBBBB.js")',
+    'assets/own.js': '',
+    'assets/second.BBBBBBBB.js': '',
+    'index.html': '<script src="./assets/first.AAAAAAAA.js"></script>',
+  };
+  const folder = folderWith({ ...kept, 'assets/unused.CCCCCCCC.js': '' });
+  removeUnusedScripts(folder, folderWith({ 'assets/own.js': '' }));
+  expect(pathsIn(folder)).toEqual(Object.keys(kept));
+});
+
+test.each([
+  ['<p><a href="/draft/">A</a></p>', '<p><span>A</span></p>'],
+  ['<p><a href="/hidden/">A</a></p>', '<p><a href="/hidden/">A</a></p>'],
+  ['<p>A<span class="see-also"><a href="/draft/">B</a></span></p>', '<p>A</p>'],
+  ['<p><span class="see-also"><a href="/hidden/">A</a></span></p>', ''],
+  ['<p class="see-also"><a href="/">A</a></p>', '<p class="see-also"><a href="/">A</a></p>'],
+])('%s is published as "%s"', (html, expected) => {
+  const page = parseHtmlPage(html);
+  unlinkUnpublished(page, {
+    isUnpublished: (url) => url === '/draft/',
+    isHidden: (url) => url === '/hidden/',
+  });
+  expect(page.toString()).toBe(expected);
+});
+
+test('hiding Compare hides both comparisons, whereas each is omitted separately', () => {
+  const root = folderWith({
+    'content/site.yaml': 'hiddenLinks: [compare]\nomit: [products]',
+    'content/products/topics.yaml': '- { id: a, title: A, question: B, description: C }',
+    'content/products/etcd.yaml': 'name: etcd\nanswers: {}',
+  });
+  const urls = ['/which-one/#scc', '/products/etcd/', '/playground/'];
+  expect(urls.map(hiddenLinkMatcher({ root }))).toEqual([true, true, false]);
+  expect(urls.map(unpublishedLinkMatcher({ root }))).toEqual([false, true, false]);
 });
 
 test.each([

@@ -2,7 +2,9 @@ import {
   articleNeighboursOf,
   sortNewestFirst,
   buildSeries,
+  startLabelOf,
   withoutEmptySeries,
+  withoutWithdrawnParts,
   type ArticleSummary,
   type Series,
 } from '#site';
@@ -90,6 +92,16 @@ test('only the last part leads to the next step of its series, in place of its n
   const { nextStep, older, newer } = articleNeighboursOf(four, articles, { ...series, next });
   expect([nextStep, older, newer]).toEqual([next, undefined, undefined]);
   expect(articleNeighboursOf(two, articles, { ...series, next }).nextStep).toBeUndefined();
+});
+
+test('a part that has only drafts is skipped, and an unwritten part keeps its place', () => {
+  const shorter = withoutWithdrawnParts(seriesWith([two, four]), [1, 2]);
+  expect(shorter.parts.map(({ title }) => title)).toEqual(['2', '3', '4']);
+  expect(articleNeighboursOf(two, articles, shorter)).toMatchObject({
+    previous: undefined,
+    next: { position: '3 of 3', article: four },
+  });
+  expect(startLabelOf([shorter], two)).toMatch(/ 1$/);
 });
 
 test('a series without articles is neither listed nor offered as the next step', () => {

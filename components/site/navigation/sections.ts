@@ -1,5 +1,11 @@
 import { hasContent, hasProductComparison } from '#authoring';
-import { PRODUCTS_PATH, siteConfiguration, withBasePath } from '#site';
+import {
+  isOffered,
+  isUnpublishedLink,
+  PRODUCTS_PATH,
+  siteConfiguration,
+  withBasePath,
+} from '#site';
 
 /** A main section of the site, as the header lists it. */
 interface SiteSection {
@@ -14,37 +20,44 @@ interface ComparePage extends SiteSection {
   readonly tab: string;
 }
 
-const COMPARE_DESIGNS = { title: 'Compare designs', tab: 'Designs', path: '/which-one/' };
-
-/** Returns the pages of the Compare section. The header links to the first. */
-export function comparePages(): readonly [ComparePage, ...ComparePage[]] {
-  return hasProductComparison()
-    ? [COMPARE_DESIGNS, { title: 'Compare products', tab: 'Products', path: PRODUCTS_PATH }]
-    : [COMPARE_DESIGNS];
+/** Returns the published pages of the Compare section. The header links to the first. */
+export function comparePages(): readonly ComparePage[] {
+  return [
+    { title: 'Compare designs', tab: 'Designs', path: '/which-one/' },
+    ...(hasProductComparison()
+      ? [{ title: 'Compare products', tab: 'Products', path: PRODUCTS_PATH }]
+      : []),
+  ].filter(({ path }) => !isUnpublishedLink(path));
 }
 
-/** False if the owner has hidden the section's links in the header, footer and home page. */
-export function isLinked(section: (typeof siteConfiguration.hiddenLinks)[number]): boolean {
-  return !siteConfiguration.hiddenLinks.includes(section);
+/** Returns the site's own links that are offered, and then the owner's links that are published. */
+export function menuLinks(
+  links: readonly SiteSection[],
+  ownersLinks: typeof siteConfiguration.headerLinks,
+): readonly SiteSection[] {
+  return [
+    ...links.filter(({ path }) => isOffered(path)),
+    ...ownersLinks.flatMap(({ title, url }) =>
+      isUnpublishedLink(url) ? [] : { title, path: url },
+    ),
+  ];
 }
 
 /** Returns the site's main sections, leaving out those that are hidden or have no content. */
 export function siteSections(): readonly SiteSection[] {
-  const compare = comparePages();
-  return [
+  const compare = comparePages().map(({ path }) => path);
+  const sections = [
     {
       title: 'Learn',
       path: '/archive/',
       includes: ['/archive/', '/articles/', '/series/', '/tags/', '/categories/'],
     },
-    ...(isLinked('playground') ? [{ title: 'Playground', path: '/playground/' }] : []),
-    ...(isLinked('compare')
-      ? [{ title: 'Compare', path: compare[0].path, includes: compare.map(({ path }) => path) }]
-      : []),
-    ...(isLinked('troubleshoot') ? [{ title: 'Troubleshoot', path: '/symptoms/' }] : []),
+    { title: 'Playground', path: '/playground/' },
+    ...(compare[0] ? [{ title: 'Compare', path: compare[0], includes: compare }] : []),
+    { title: 'Troubleshoot', path: '/symptoms/' },
     ...(hasContent('glossary') ? [{ title: 'Glossary', path: '/glossary/' }] : []),
-    ...siteConfiguration.headerLinks.map(({ title, url }) => ({ title, path: url })),
   ];
+  return menuLinks(sections, siteConfiguration.headerLinks);
 }
 
 /** Returns the target of a header or footer link. The owner's links can lead to other sites. */

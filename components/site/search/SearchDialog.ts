@@ -43,12 +43,7 @@ const dialog = element(
   element(
     'div',
     { className: 'search-field' },
-    element(
-      'label',
-      {},
-      element('span', {}, 'Search articles, symptoms, event IDs and the glossary'),
-      field,
-    ),
+    element('label', {}, element('span', {}, 'Search this site'), field),
     closeButton,
   ),
   status,

@@ -34,20 +34,19 @@ interface QuorumExplanationProps {
   readonly guess: QuorumPrediction | undefined;
   readonly onGuess: (guess: QuorumPrediction) => void;
   readonly act: (action: QuorumAction) => void;
-  readonly scenarioUrls: Readonly<Record<string, string>>;
+  readonly scenarioUrls: Readonly<Record<string, string | undefined>>;
 }
 
 function Reasons({ quorumState, scenarioUrls }: QuorumExplanationProps): VNode {
   const link = linkToFullSimulation(quorumState);
+  const url = link && scenarioUrls[link.scenario]?.concat(link.run);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls.
     <div class="explanation" role="group" aria-label="Explanation" tabIndex={0}>
       <ExplanationList
         reasons={[...explainQuorumPerSite(quorumState), ...explainVoteTotals(quorumState)]}
       />
-      {link && (
-        <a href={scenarioUrls[link.scenario] + link.run}>Open this scenario in the playground</a>
-      )}
+      {url && <a href={url}>Open this scenario in the playground</a>}
     </div>
   );
 }

@@ -110,7 +110,7 @@ interface QuorumVotingSimulationProps {
   /** True for the simple diagram, which has no controls that edit the cluster. */
   readonly isSimple: boolean;
   /** The playground URL for each scenario. Links append the reader's actions to this URL. */
-  readonly scenarioUrls: Readonly<Record<string, string>>;
+  readonly scenarioUrls: Readonly<Record<string, string | undefined>>;
 }
 
 /** The interactive quorum simulation, which shows which network partition stays online and why. */

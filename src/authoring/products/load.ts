@@ -205,6 +205,17 @@ export function hasProductComparison(content: ContentFolder = locateProjectConte
   return sources.has(TOPICS_NAME) && sources.size > 1;
 }
 
+const pagePathsOf = (slugs: readonly string[]): string[] => [
+  '/products/',
+  ...slugs.map((slug) => `/products/${slug}/`),
+];
+
+/** Returns the URL paths of the comparison's pages. The files are not validated. */
+export function productPagePaths(content: ContentFolder): string[] {
+  const slugs = [...readFolder(content).sources.keys()].filter((name) => name !== TOPICS_NAME);
+  return hasProductComparison(content) ? pagePathsOf(slugs) : [];
+}
+
 /** Reads and validates the topics and product files in content/products. */
 export function readProductComparison(
   content: ContentFolder = locateProjectContent(),
@@ -228,7 +239,7 @@ export function readProductComparison(
     const source = sources.get(slug);
     return source ? [{ slug, file: validateYaml(parseYaml(source), PRODUCT_SCHEMA) }] : [];
   });
-  const paths = ['/products/', ...slugs.map((slug) => `/products/${slug}/`)];
+  const paths = pagePathsOf(slugs);
   return {
     topics: topicsFile.completeData ?? [],
     products: files

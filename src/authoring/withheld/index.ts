@@ -1,10 +1,13 @@
-// Decides what the built site leaves out: the unpublished articles, and whatever only they use.
+// Decides what the built site leaves out: the unpublished articles, and whatever only they and omitted sections use.
 import { articlePaths, readTexts } from '../articles/files.ts';
 import { readArticleFrontMatter } from '../articles/front-matter-schema.ts';
 import { MOVED_ANCHORS_FILE, readMovedAnchors } from '../articles/links/moved-anchors-file.ts';
-import { isPublished } from '../articles/published.ts';
+import { isDraft, isPublished } from '../articles/published.ts';
 import { locateProjectContent, type ContentFolder } from '../content-files.ts';
+import { readGlossary } from '../glossary/load.ts';
+import { sectionsNamed } from '../optional-sections.ts';
 import { readSiteSettings } from '../site-settings.ts';
+import { readTopics } from '../topics.ts';
 import {
   isAuthorsFile,
   keyOf,
@@ -12,6 +15,7 @@ import {
   readTextFile,
   referencesIn,
   sourcePaths,
+  termsMentionedIn,
 } from './references.ts';
 import { usesIn, type Use } from './uses.ts';
 
@@ -22,16 +26,21 @@ const REQUESTED_BY_NAME =
 export interface WithheldContent {
   /** The paths from the project root, in `content` and `public`. */
   readonly files: readonly string[];
+  /** The slugs of the drafts and future-dated articles. */
+  readonly articles: readonly string[];
   readonly scenarios: readonly string[];
   readonly exercises: readonly string[];
-  /** The series whose articles are all unpublished. */
+  readonly terms: readonly string[];
+  /** The series that are drafts, or whose articles are all unpublished. */
   readonly series: readonly string[];
 }
 
 export const NOTHING_WITHHELD: WithheldContent = {
   files: [],
+  articles: [],
   scenarios: [],
   exercises: [],
+  terms: [],
   series: [],
 };
 
@@ -48,7 +57,7 @@ function usesReader(content: ContentFolder): (path: string) => Use[] {
   };
 }
 
-/** Returns the files that the unpublished articles lead to, but no other file does. */
+/** Returns the files that the unpublished files lead to, but no other file does. */
 function filesUsedOnlyBy(unpublished: readonly string[], content: ContentFolder): string[] {
   const paths = sourcePaths(content);
   const pathsByKey = Map.groupBy(
@@ -58,6 +67,7 @@ function filesUsedOnlyBy(unpublished: readonly string[], content: ContentFolder)
   const { url } = readSiteSettings(content).settings;
   const siteUrls = url ? [url, process.env['SITE_URL'] || url] : [];
   const usesOf = usesReader(content);
+  const { terms } = readGlossary(content);
   /** Follows the uses of files. In published files, a mention of one of `disputed` counts too. */
   const reachedFrom = (starts: readonly string[], disputed?: readonly string[]): Set<string> => {
     const reached = new Set(starts);
@@ -65,9 +75,11 @@ function filesUsedOnlyBy(unpublished: readonly string[], content: ContentFolder)
     for (const path of reached) {
       // A prop may be a scenario's name, which is reason to withhold it but not to publish it.
       const uses = usesOf(path).filter(([kind]) => kind !== 'prop' || !disputed);
-      for (const key of uses.flatMap((use) => referencesIn(use, path, siteUrls)))
+      for (const key of uses.flatMap((use) => referencesIn(use, path, siteUrls, terms)))
         for (const target of pathsByKey.get(key) ?? []) reached.add(target);
-      for (const target of mentionedIn(uses, path, disputed ?? [])) reached.add(target);
+      if (!disputed) continue;
+      for (const target of mentionedIn(uses, path, disputed)) reached.add(target);
+      for (const target of termsMentionedIn(uses, path, terms)) reached.add(target);
     }
     return reached;
   };
@@ -82,27 +94,39 @@ function filesUsedOnlyBy(unpublished: readonly string[], content: ContentFolder)
   return [...candidates].filter((path) => !published.has(path));
 }
 
-/** Finds what only drafts and future-dated articles use. A file that nothing uses is published. */
+/** Returns the files that the omitted sections show. */
+function omittedFiles(content: ContentFolder): string[] {
+  return sectionsNamed(readSiteSettings(content).settings.omit).flatMap(({ contentFolder }) =>
+    contentFolder ? sourcePaths(content).filter((path) => path.startsWith(contentFolder)) : [],
+  );
+}
+
+/** Finds what only drafts, future-dated articles and omitted sections use. A file that nothing uses is published. */
 export function findWithheldContent(
   content: ContentFolder = locateProjectContent(),
 ): WithheldContent {
-  const articles = [...readTexts(content, articlePaths(content)).values()].map((file) => {
-    const { draft = false, date = '', series } = readArticleFrontMatter(file).data;
-    return { path: file.path, series, isPublished: isPublished({ draft, date }) };
+  const topics = readTopics(content);
+  const articles = [...readTexts(content, articlePaths(content))].map(([slug, file]) => {
+    const { data } = readArticleFrontMatter(file);
+    const { date = '', series } = data;
+    const draft = isDraft(data, topics);
+    return { slug, path: file.path, series, isPublished: isPublished({ draft, date }) };
   });
   const unpublished = articles.filter((article) => !article.isPublished);
-  if (unpublished.length === 0) return NOTHING_WITHHELD;
-  const files = filesUsedOnlyBy(
-    unpublished.map(({ path }) => path),
-    content,
-  );
+  const starts = [...unpublished.map(({ path }) => path), ...omittedFiles(content)];
+  const files = starts.length > 0 ? filesUsedOnlyBy(starts, content) : [];
   const namesIn = (folder: string): string[] =>
-    files.flatMap((path) => new RegExp(`^content/${folder}/(.+)\\.ya?ml$`).exec(path)?.[1] ?? []);
+    files.flatMap(
+      (path) => new RegExp(`^content/${folder}/(.+)\\.(?:ya?ml|md)$`).exec(path)?.[1] ?? [],
+    );
+  const series = [...topics.draftSeries, ...unpublished.flatMap((article) => article.series ?? [])];
   return {
     files,
+    articles: unpublished.map(({ slug }) => slug),
     scenarios: namesIn('scenarios'),
     exercises: namesIn('exercises'),
-    series: [...new Set(unpublished.flatMap(({ series }) => series ?? []))].filter(
+    terms: namesIn('glossary'),
+    series: [...new Set(series)].filter(
       (slug) => !articles.some((article) => article.isPublished && article.series === slug),
     ),
   };

@@ -8,6 +8,8 @@ import {
   type ContentFolder,
   type SourceFile,
 } from '../content-files.ts';
+import { findTerm, type GlossaryTerm } from '../glossary/load.ts';
+import { mentionsTerm } from '../glossary/mentions.ts';
 import type { Use } from './uses.ts';
 
 const TEXT_FILE = /\.(?:astro|css|html?|json|mdx?|m?[jt]sx?|svg|ya?ml)$/i;
@@ -23,6 +25,11 @@ const PATH_AFTER = /^[./]?[\w-]/;
 const COMPUTED_PATH = /(?<=["'`}])\/[^\n"'`$]+(?=\$\{|["'`]\s*\+)/g;
 
 export const isAuthorsFile = (path: string): boolean => /^(?:content|public)\//.test(path);
+
+const termPath = (slug: string): string => `content/glossary/${slug}.md`;
+
+/** Splits the value of a `scenario` use, which can be a list. */
+export const scenarioNamesIn = (value: string): string[] => value.split(/\s*["',]\s*/);
 
 /** Lists the files that can end up in the site, by their paths from the project root. */
 export function sourcePaths(content: ContentFolder): string[] {
@@ -69,6 +76,7 @@ function pathsOfUrl(url: string, from: string, siteUrls: readonly string[]): str
       new RegExp(`(?:${prefixes.join('|')})([\\w-]+)`, 'g'),
     ))
       paths.push(`content/${folder}/${name}.yaml`);
+  if (pathname.endsWith('/glossary/')) paths.push(termPath(unescapeUrl(hash?.slice(1) ?? '')));
   return paths;
 }
 
@@ -77,15 +85,18 @@ export function referencesIn(
   [kind, value]: Use,
   from: string,
   siteUrls: readonly string[],
+  terms: readonly GlossaryTerm[],
 ): string[] {
   if (kind === 'text') return [];
+  if (kind === 'term')
+    return isAuthorsFile(from) ? [keyOf(termPath(findTerm(terms, value)?.slug ?? ''))] : [];
   if (kind === 'import')
     return [value, `${value}/index`].map((path) => keyOf(posix.join(from, '..', path)));
   const folder = kind === 'exercise' ? 'exercises' : 'scenarios';
   const paths =
     kind === 'url'
       ? pathsOfUrl(value, from, siteUrls)
-      : value.split(/\s*["',]\s*/).map((name) => `content/${folder}/${name}.yaml`);
+      : scenarioNamesIn(value).map((name) => `content/${folder}/${name}.yaml`);
   // Outside the author's folders, a name means a built-in scenario or is an example.
   return paths.filter((path) => isAuthorsFile(from) || path.startsWith('public/')).map(keyOf);
 }
@@ -102,14 +113,16 @@ function urlEndingsOf(path: string): string[] {
   );
 }
 
+const textOf = (uses: readonly Use[]): string =>
+  uses.flatMap(([kind, value]) => (kind === 'text' ? [value] : [])).join('\n');
+
 /** Returns the `paths` whose URL a reader or a script can take from the text of the file `from`. */
 export function mentionedIn(
   uses: readonly Use[],
   from: string,
   paths: readonly string[],
 ): string[] {
-  const texts = uses.flatMap(([kind, value]) => (kind === 'text' ? [value] : []));
-  const text = normalizeUnicode(unescapeUrl(texts.join('\n')));
+  const text = normalizeUnicode(unescapeUrl(textOf(uses)));
   const starts = (isAuthorsFile(from) && text.match(COMPUTED_PATH)) || [];
   const occurs = (ending: string): boolean =>
     text
@@ -125,6 +138,17 @@ export function mentionedIn(
         (ending) => occurs(ending) || starts.some((start) => ending.startsWith(start)),
       ),
     );
+}
+
+/** Returns the glossary files of the terms that an article or page has in its text, linked or not. */
+export function termsMentionedIn(
+  uses: readonly Use[],
+  from: string,
+  terms: readonly GlossaryTerm[],
+): string[] {
+  if (!/^content\/(?:articles|pages)\//.test(from)) return [];
+  const text = textOf(uses).replaceAll(/\s+/g, ' ');
+  return terms.filter((term) => mentionsTerm(text, term)).map(({ slug }) => termPath(slug));
 }
 
 /** Returns the first `file:line` that contains the text. */

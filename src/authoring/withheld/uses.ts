@@ -3,7 +3,7 @@ import { parse as parseHtml } from 'node-html-parser';
 import { ownNamesOf } from '../articles/code/code-names.ts';
 import { preprocessArticle } from '../articles/files.ts';
 import { compilerInputOf } from '../articles/mdx-source.ts';
-import { isJsxElement, parseMdx, walk, type MdxNode } from '../articles/mdx.ts';
+import { isJsxElement, parseMdx, plainTextOfNode, walk, type MdxNode } from '../articles/mdx.ts';
 import { tryParseMarkdownOrMdx } from '../articles/text/parse.ts';
 import type { SourceFile } from '../content-files.ts';
 import { frontMatterTextOf } from '../front-matter.ts';
@@ -12,7 +12,7 @@ import type { YamlTree } from '../yaml/tree.ts';
 
 /** A `prop` is a value for an author's own component. A `text` is anything but a comment. */
 export type Use = readonly [
-  kind: 'scenario' | 'exercise' | 'import' | 'url' | 'prop' | 'text',
+  kind: 'scenario' | 'exercise' | 'term' | 'import' | 'url' | 'prop' | 'text',
   value: string,
 ];
 
@@ -21,6 +21,7 @@ const CODE_COMMENTS = /<!--[\s\S]*?-->|(?<=^|[\s{])\/\*[\s\S]*?\*\//g;
 const CODE_PATTERNS: readonly Readonly<[Use[0], RegExp]>[] = [
   ['scenario', /scenarios?["']?\s*[=:(][\s{[]*["'`]([\w"', -]+)/gi],
   ['exercise', /<Exercise\s[^>]*?\bname\s*=[\s{"'`]*([\w-]+)/g],
+  ['term', /<Term\b(?:\s+of=["']|>)([^"'<]+)/g],
   ['import', /\b(?:from|import)[\s(]*["'](\.[^"'?]+)/g],
   ['url', /"([^"\n]*)"/g],
   ['url', /'([^'\n]*)'/g],
@@ -38,6 +39,7 @@ function* usesInCode(source: string): Generator<Use> {
 function* usesInField(name: string, value: string): Generator<Use> {
   yield ['text', value];
   yield [/^(?:scenarios?|extends)$/.test(name) ? 'scenario' : 'url', value];
+  if (name === 'terms') yield ['term', value];
   if (name === 'style') yield* usesInCode(value);
   if (/^srcset$/i.test(name)) for (const url of value.split(/[\s,]+/)) yield ['url', url];
 }
@@ -51,7 +53,12 @@ function* usesInHtml(html: string): Generator<Use> {
   }
 }
 
-function* usesInElement({ name: tag, attributes = [] }: MdxNode, isOwn: boolean): Generator<Use> {
+function* usesInElement(element: MdxNode, isOwn: boolean): Generator<Use> {
+  const { name: tag, attributes = [] } = element;
+  if (tag === 'Term') {
+    const term = attributes.find(({ name }) => name === 'of')?.value;
+    yield ['term', typeof term === 'string' ? term : plainTextOfNode(element)];
+  }
   for (const { name = '', value } of attributes) {
     if (typeof value !== 'string') yield* usesInCode(`${name}={${value?.value ?? ''}}`);
     else if (tag === 'Exercise' && name === 'name') yield ['exercise', value];

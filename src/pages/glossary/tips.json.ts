@@ -1,8 +1,8 @@
 import type { APIRoute } from 'astro';
-import { readGlossary } from '#authoring';
+import { publishedTerms } from '#site';
 
 /** The tooltip text of every term by slug, which articles load on demand. */
 export const GET: APIRoute = () =>
   new Response(
-    JSON.stringify(Object.fromEntries(readGlossary().terms.map(({ slug, tip }) => [slug, tip]))),
+    JSON.stringify(Object.fromEntries(publishedTerms().map(({ slug, tip }) => [slug, tip]))),
   );

@@ -56,11 +56,12 @@ export function reviewSteps(exercise: ExerciseDefinition, steps: readonly string
   };
 }
 
-/** Returns the URL fragment that replays an attempt in the playground, or null if it would be too long. */
+/** Returns the URL fragment that replays an attempt in the playground, or null if there can be no such link. */
 export function replayFragmentOf(
   { playgroundFragment, start }: ExerciseDefinition,
   { run }: Review,
 ): string | null {
+  if (playgroundFragment === undefined) return null;
   const fragment = `${playgroundFragment};${buildShareLinkFragment(run.execution.run, start).slice(1)}`;
   return fragment.length > MAX_LINK_LENGTH ? null : fragment;
 }

@@ -38,7 +38,7 @@ export interface ExerciseDefinition {
   readonly explainedIn: string | undefined;
   readonly scenario: Scenario;
   /** The URL fragment that opens the scenario, with the exercise's parameters, in the playground. */
-  readonly playgroundFragment: string;
+  readonly playgroundFragment: string | undefined;
   /** The hidden and scheduled actions, which happen whatever the reader does. */
   readonly incident: readonly TimedAction[];
   readonly start: Instant;

@@ -191,8 +191,8 @@ test('A hidden section has no link in the header, footer or home page, but keeps
 }) => {
   await page.goto('/');
   for (const area of ['.site-header', '.site-footer', '.tool-cards'])
-    await expect(page.locator(`${area} a[href$="symptoms/"]`)).toBeAttached();
-  for (const path of ['playground/', 'which-one/']) {
+    await expect(page.locator(`${area} a[href$="playground/"]`).first()).toBeAttached();
+  for (const path of ['symptoms/', 'which-one/']) {
     await expect(page.locator(`a[href$="${path}"]`)).toHaveCount(0);
     await expect(await page.request.get(`/${path}`)).toBeOK();
   }

@@ -10,6 +10,16 @@ function convert(text: string): string {
   });
 }
 
+test('a see-also element is exported only if its links are offered', () => {
+  const text = ['a', 'b'].map((name) => `<p class="see-also">See [${name}](/${name}/).</p>`);
+  const markdown = replaceComponents(text.join('\n\n'), {
+    component: () => '',
+    link: (url) => url,
+    isOffered: (url) => url !== '/a/',
+  });
+  expect(markdown).toBe('See [b](/b/).\n');
+});
+
 describe('replaceComponents', () => {
   test.each([
     [

@@ -18,7 +18,7 @@ export function ShareLinks({ simulation }: ShareLinksProps): VNode {
   const playground = figure?.querySelector<HTMLAnchorElement>('[data-playground-link]');
   const embed = figure?.querySelector<HTMLAnchorElement>('[data-embed-link]');
   return (
-    <div ref={setRoot} class="share-links" hidden={!playground}>
+    <div ref={setRoot} class="share-links" hidden={!playground && !embed}>
       {playground && (
         <a class="menu-item" href={withCurrentRun(playground.href, simulation)}>
           Open in playground

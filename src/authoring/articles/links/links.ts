@@ -193,7 +193,7 @@ function explainBrokenPath(
   if (pages.has(path)) {
     const slug = articleSlugOfUrl(path);
     const article = articles.get(slug);
-    // `draftLinkWarnings` reports links to drafts.
+    // `unpublishedLinkWarnings` reports links to drafts.
     if (!article || article.isDraft || from.isDraft) return undefined;
     // The target only has to exist by the time the linking article is published.
     const earliestPublicationDay = [day, from.date?.day ?? ''].sort().at(-1) ?? '';
@@ -213,6 +213,9 @@ function explainBrokenPath(
 }
 
 const pathOfUrl = (url: string): string => safeDecodeUrl(url.replace(/[?#].*/s, ''));
+
+/** Returns the path of the page that a URL leads to, with a final slash. */
+export const pagePathOfUrl = (url: string): string => pathOfUrl(url).replace(/\/?$/, '/');
 
 function isFilePath(path: string, { files }: LinkIndex): boolean {
   return /^\/(?!\/).*\.[a-z0-9]+$/.test(path) || files?.includes(path) === true;
@@ -284,23 +287,6 @@ export function linkProblems(tree: MdxNode, from: LinkingArticle, site: LinkInde
 /** Returns the links in a text, with their positions. */
 export const locatedLinksIn = (tree: MdxNode, file: ArticleFile): ArticleLink[] =>
   linksIn(tree).map(({ url, node }) => ({ url, location: locationOfNode(file, node) }));
-
-/** Returns one warning for all links to drafts, at the first of them. */
-export function draftLinkWarnings(
-  links: readonly ArticleLink[],
-  { articles }: LinkIndex,
-): Problem[] {
-  const draftLinks = links.filter(({ url }) => articles.get(articleSlugOfUrl(url))?.isDraft);
-  const [first, ...others] = draftLinks;
-  if (!first) return [];
-  const slugs = new Set(draftLinks.map(({ url }) => `"${articleSlugOfUrl(url)}"`));
-  const subject =
-    others.length > 0
-      ? `this link and ${others.length} more lead to drafts`
-      : 'this link leads to a draft';
-  const message = `${subject}, and will be published as plain text; to keep a link, publish its draft (${[...slugs].join(', ')})`;
-  return [{ ...first.location, message, isWarning: true }];
-}
 
 /** The publication details of a file that is not an article. */
 export const ALWAYS_PUBLISHED = { isDraft: false, date: undefined, topicIds: [] } as const;

@@ -98,7 +98,7 @@ url: https://overridden.example/
 author: Kim Akers
 logo: logo.svg
 headerLinks: [{ title: About the author, url: /about/ }]
-hiddenLinks: [playground, compare]
+hiddenLinks: [compare, troubleshoot]
 footerLinks: [{ title: Contact, url: 'https://contact.example/' }]
 `,
   'content/scenarios/york.yaml': `title: York
