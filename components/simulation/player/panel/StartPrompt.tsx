@@ -7,6 +7,8 @@ import type { FailureTrayProps } from '../controls/FailureTray.tsx';
 interface StartPromptProps extends Omit<FailureTrayProps, 'menu'> {
   /** The article's question, which replaces the default one. */
   readonly question?: string | undefined;
+  /** The marked paragraph's headline, which replaces both questions. */
+  readonly cueHeadline: string | undefined;
   readonly startRuns?: readonly RunChoice[] | undefined;
   readonly hasTiles?: boolean | undefined;
   readonly hidesButtons: boolean | undefined;
@@ -14,7 +16,7 @@ interface StartPromptProps extends Omit<FailureTrayProps, 'menu'> {
 
 /** Fills the panel before the first action, with a question and either the tiles or the figure's own runs. */
 export function StartPrompt(props: StartPromptProps): VNode {
-  const { question, startRuns, hidesButtons, view, commands } = props;
+  const { question, cueHeadline, startRuns, hidesButtons, view, commands } = props;
   const { plan } = view.narratedRun;
   const group = useRef<HTMLDivElement>(null);
   const pointsAt = usePointing(group, view.frame);
@@ -39,7 +41,9 @@ export function StartPrompt(props: StartPromptProps): VNode {
     ? 'Try an action'
     : 'Try a failure';
   if (hidesButtons) return <p class="headline">{question ?? defaultPrompt}</p>;
-  const headline = (
+  const headline = cueHeadline ? (
+    <p class="headline">{cueHeadline}</p>
+  ) : (
     <p class="headline">
       {question && !showsAll && <span class="custom-question">{question}</span>}
       <span class="default-prompt">{defaultPrompt}</span>
