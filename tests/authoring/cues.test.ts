@@ -37,6 +37,7 @@ test.each([
   ['do="0s hang NODE1" run="pull-the-plug"', /remove one/],
   ['run="pull-the-plug" at="25"', /unit/],
   ['reveal="logs, queue"', /no layer "queue"; did you mean "queues"/],
+  ['reveal="logs" hide="lock"', /no layer "lock"; did you mean "locks"/],
   ['focus="NODE1, quorum disc"', /no part "quorum disc"; did you mean "quorum disk"/],
   ['run="pull-the-plug" at="arbitation"', /did you mean "arbitration"/],
   ['run="planned-move" at="arbitration"', /no "arbitration" moment.*: end, recovered, disks/],

@@ -2,7 +2,7 @@
 import { atom, computed, map } from 'nanostores';
 import { $article, $passage } from '../article-store.ts';
 import { blockOfCue } from './cues.ts';
-import { layersRevealedBy, namesIn, subjectsOf, valuesIn } from './passages.ts';
+import { layersRevealedBy, layersWithdrawnBy, namesIn, subjectsOf, valuesIn } from './passages.ts';
 import { cueToMark, cueToShow, heldCueOf, readerFiguresOf } from './stage-rules.ts';
 
 /** The name in the text that the reader is pointing at. */
@@ -32,6 +32,8 @@ export interface TextAttention {
   readonly values: readonly string[];
   readonly pointedName: string;
   readonly revealedLayers: readonly string[];
+  /** The layers that the text has taken out of the figure on stage, to introduce them again. */
+  readonly withdrawnLayers: readonly string[];
   /** The IDs of the figures that the reader controls. */
   readonly readerFigures: readonly string[];
 }
@@ -40,6 +42,8 @@ export const $attention = computed(
   [$article, $passage, $pointedMention],
   (state, passage, mention): TextAttention => {
     const shown = blockOfCue(cueToShow(state)) ?? null;
+    const cue = heldCueOf(state) ?? state.cue;
+    const ownBlock = cue?.figure === state.onStage ? blockOfCue(cue) : null;
     return {
       figure: state.onStage,
       focusedNames: namesIn(shown),
@@ -47,6 +51,7 @@ export const $attention = computed(
       values: valuesIn(shown ?? blockOfCue(heldCueOf(state)) ?? null),
       pointedName: mention?.getAttribute('data-mention') ?? '',
       revealedLayers: layersRevealedBy(shown ?? passage),
+      withdrawnLayers: layersWithdrawnBy(ownBlock ?? null),
       readerFigures: readerFiguresOf(state),
     };
   },

@@ -12,13 +12,26 @@ export const valuesIn = (block: Element | null): readonly string[] =>
 export const subjectsOf = (block: Element | null): readonly string[] =>
   block?.getAttribute('data-subjects')?.split(',') ?? [];
 
-/** Returns the layers that the text has revealed up to and including a block. */
-export function layersRevealedBy(block: Element | null): readonly string[] {
+/** Returns the markers that reveal or hide layers, up to and including a block. */
+function layerMarkersUpTo(block: Element | null): readonly HTMLElement[] {
   if (!block) return [];
   // A scene's own cue is at its start, so the markers inside it are still ahead.
   const isReached = (marker: Element): boolean =>
     block.contains(marker) ? !block.matches('.scene') : follows(block, marker);
-  return [...document.querySelectorAll('[data-reveals]')]
-    .filter(isReached)
-    .flatMap((marker) => marker.getAttribute('data-reveals')?.split(' ') ?? []);
+  const markers = document.querySelectorAll<HTMLElement>('[data-reveals], [data-hides]');
+  return [...markers].filter(isReached);
+}
+
+/** Returns the layers that the text has revealed up to and including a block. */
+export const layersRevealedBy = (block: Element | null): readonly string[] =>
+  layerMarkersUpTo(block).flatMap(({ dataset }) => dataset['reveals']?.split(' ') ?? []);
+
+/** Returns the layers that the text has hidden up to and including a block, and not revealed since. */
+export function layersWithdrawnBy(block: Element | null): readonly string[] {
+  const layers = new Set<string>();
+  for (const { dataset } of layerMarkersUpTo(block)) {
+    for (const layer of dataset['hides']?.split(' ') ?? []) layers.add(layer);
+    for (const layer of dataset['reveals']?.split(' ') ?? []) layers.delete(layer);
+  }
+  return [...layers];
 }

@@ -65,15 +65,23 @@ test.each([
   ['lcr', ['0s fail E'], []],
   ['lcr', ['0s fail L'], []],
   ['lcr', ['0s fail L', '10m activate-copy SG1'], []],
-  ['lcr', ['0s crash information-store'], ['logs']],
+  ['lcr', ['0s crash information-store'], ['logs', 'resources']],
   ['lcr', ['0s stop-service replication'], ['shipping']],
   ['lcr', ['0s suspend-copy SG1'], ['queues']],
   ['lcr', ['0s damage-log SG1'], ['shipping']],
-  ['lcr', ['0s remove-log SG1 open'], ['shipping']],
-  ['scc-two-nodes', ['0s power-off NODE1'], ['cluster']],
-  ['scc-two-nodes', ['0s cut NODE1.public'], ['transport']],
-  ['scc-two-nodes', ['0s cut private'], ['transport', 'cluster']],
-  ['scc-two-nodes', ['0s fail Q'], ['cluster']],
+  ['lcr', ['0s remove-log SG1 open'], ['shipping', 'resources']],
+  [
+    'scc-two-nodes',
+    ['0s power-off NODE1'],
+    ['cluster', 'locks', 'name', 'heartbeats', 'networks', 'quorum', 'resources'],
+  ],
+  [
+    'scc-two-nodes',
+    ['0s cut NODE1.public'],
+    ['transport', 'locks', 'name', 'networks', 'resources'],
+  ],
+  ['scc-two-nodes', ['0s cut private'], ['transport', 'cluster', 'heartbeats', 'networks']],
+  ['scc-two-nodes', ['0s fail Q'], ['cluster', 'locks', 'quorum']],
 ])('in %s, the key moments and ending of %j reveal only %j', (scenario, actions, revealed) => {
   const run = runOf(scenario, ...actions);
   const from = run.firstActionAt ?? 0;

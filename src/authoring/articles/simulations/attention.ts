@@ -16,6 +16,15 @@ const layerNamesIn = (list = ''): string[] => list.split(/[\s,]+/).filter(Boolea
 export const layersIn = (list: string | undefined): DiagramLayer[] =>
   DIAGRAM_LAYERS.filter((layer) => layerNamesIn(list).includes(layer));
 
+/** Returns the layers that these components reveal before any `<Show>` hides them. */
+export function layersRevealedFirst(uses: readonly MdxComponentUsage[]): DiagramLayer[] {
+  const tags = uses.filter(({ component }) => component === 'Show');
+  return tags.flatMap(({ attributes }, index) => {
+    const hidden = tags.slice(0, index).flatMap((tag) => layersIn(tag.attributes['hide']?.value));
+    return layersIn(attributes['reveal']?.value).filter((layer) => !hidden.includes(layer));
+  });
+}
+
 /** No diagram draws a part called "none", so that name highlights nothing. */
 const validNamesFor = (plans: readonly Plan[]): string[] => [
   ...PART_NAMES,
@@ -75,11 +84,12 @@ export function focusProblems(
 /** Reports unknown layers and parts. */
 export function attentionProblems({ attributes }: MdxComponentUsage, plan: Plan | null): Problem[] {
   const { focus, reveal, hide } = attributes;
-  const layers = reveal ?? hide;
-  const layerProblems = layers
-    ? layerNamesIn(layers.value).flatMap((name) =>
-        unknownNameProblems(layers.location, name, 'layer', DIAGRAM_LAYERS),
-      )
-    : [];
+  const layerProblems = [reveal, hide]
+    .filter((layers) => layers !== undefined)
+    .flatMap(({ value, location }) =>
+      layerNamesIn(value).flatMap((name) =>
+        unknownNameProblems(location, name, 'layer', DIAGRAM_LAYERS),
+      ),
+    );
   return [...layerProblems, ...focusProblems(focus, [plan])];
 }

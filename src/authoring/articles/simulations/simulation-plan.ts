@@ -3,7 +3,7 @@ import type { DiagramLayer } from '#presentation';
 import { locateProjectContent, type ContentFolder } from '../../content-files.ts';
 import { UnknownNameError } from '../../problems.ts';
 import { builtInScenarioName, scenarioNames } from '../../scenarios/names.ts';
-import { layersIn } from './attention.ts';
+import { layersRevealedFirst } from './attention.ts';
 import { SIMULATION_COMPONENTS } from '../components.ts';
 import { readArticleFile, articleSlugs } from '../files.ts';
 import type { ScenarioNameAndFirstRun } from './run-reference.ts';
@@ -95,9 +95,7 @@ export function indexSimulations(
     const isValidSimulation =
       SIMULATION_COMPONENTS.includes(use.component) && scenario !== undefined && id !== undefined;
     if (!isValidSimulation) return [];
-    const stagedLayers = uses
-      .slice(index)
-      .flatMap(({ attributes }) => layersIn(attributes['reveal']?.value));
+    const stagedLayers = layersRevealedFirst(uses.slice(index));
     return [{ id, scenario, first: use.attributes['run']?.value, stagedLayers }];
   });
   const attributesTargeting = (id: string): MdxComponentUsage['attributes'][] =>
