@@ -97,6 +97,15 @@ test('a frame replaces a repeated player, unless the player poses a quiz', () =>
   expect(replaced('', '')).toEqual([]);
 });
 
+test('the diagrams of a paragraph follow it, in order', () => {
+  const diagram = (id: string) => `<div class="step-diagram" id="${id}"></div>`;
+  const text = `<p id="text">Text${diagram('one')}${diagram('two')}</p>`;
+  const article = parse(scene('first', text), { preserveTagNesting: true });
+  addFailureFrames(article, new Map());
+  const blocks = article.querySelectorAll('.scene-text > *');
+  expect(blocks.map(({ id }) => id)).toEqual(['text', 'one', 'two']);
+});
+
 test('a frame stays with the list item that names its run', () => {
   const article = build(
     scene('first', `${HEADING}<ul><li>${action(POWER)}</li><li>Other</li></ul>`),

@@ -19,6 +19,14 @@ function withholdLayersOfSteps(article: HTMLElement): void {
   }
 }
 
+/** A paragraph cannot contain a diagram, so the diagram of a `<Show>` follows its paragraph. */
+function moveDiagramsOutOfParagraphs(article: HTMLElement): void {
+  for (const diagram of article.querySelectorAll('p .step-diagram').toReversed()) {
+    diagram.closest('p')?.insertAdjacentHTML('afterend', diagram.toString());
+    diagram.remove();
+  }
+}
+
 /**
  * Prepares an article's HTML for a single column, where no stage follows the text.
  * @param plans the plan of each simulation, by ID
@@ -31,6 +39,7 @@ export function addFailureFrames(article: HTMLElement, plans: ReadonlyMap<string
     return plan && isPlayer ? playableStateOf(marker, plan) : undefined;
   };
   const hardwareOf = (id: string): string => Object.keys(plans.get(id)?.parts ?? {}).join();
+  moveDiagramsOutOfParagraphs(article);
   const frames = placeFrames(article, (marker) => stateOf(marker) !== undefined);
   withholdLayersOfSteps(article);
   for (const player of playersReplacedBy(frames, article, hardwareOf))
