@@ -5,6 +5,7 @@ import {
   FIRST_SIMULATION_ID,
   openPlayer,
   openPlayerWithClockPaused,
+  openStepsPlayer,
   type PlayerDriver,
 } from '../support/player.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
@@ -65,10 +66,10 @@ test('A failure that is added to the text’s run is announced first, without th
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const player = await openPlayer(page);
+  const player = await openStepsPlayer(page);
   await scrollToReadingLine(page.locator('.waterfall > li').nth(1));
   await player.expectState({ service: 'down' });
-  await recordAnnouncements(page, FIRST_SIMULATION_ID);
+  await recordAnnouncements(page, player.id);
   await player.root.locator('[data-opens=actions]').press('Enter');
   await expect(player.actions.locator('button:enabled').first()).toBeFocused();
   await player.actions.locator('[data-action="fail array"]').press('Enter');

@@ -1,6 +1,6 @@
 // Orca scrolls to everything that it reads. These tests do the same with `scrollIntoView`.
 import type { Locator } from '@playwright/test';
-import { openPlayer } from '../support/player.ts';
+import { openPlayer, PlayerDriver, STEPS_SIMULATION_ID } from '../support/player.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -21,13 +21,15 @@ const distanceScrolledBy = (target: Locator): Promise<number> =>
 test('The text stays in place while a screen reader reads the figure on stage @desktop', async ({
   page,
 }) => {
-  const player = await openPlayer(page);
-  const control = player.root.locator('[data-opens=more]');
-  expect(await distanceScrolledBy(control)).toBe(0);
-  await player.expectState({ service: 'online', owner: 'NODE1' });
+  const first = await openPlayer(page);
+  expect(await distanceScrolledBy(first.root.locator('[data-opens=more]'))).toBe(0);
+  await first.expectState({ service: 'online', owner: 'NODE1' });
 
   await scrollToReadingLine(page.locator('.waterfall > li').nth(1));
-  for (const target of [page.locator('.figure-summary > p').first(), control])
+  const player = new PlayerDriver(page, STEPS_SIMULATION_ID);
+  await player.expectState({ ready: true, service: 'down' });
+  const summary = page.locator(`.figure-summary:has(+ * > #${player.id}) > p`).first();
+  for (const target of [summary, player.root.locator('[data-opens=more]')])
     expect(await distanceScrolledBy(target)).toBe(0);
   await player.expectState({ service: 'down' });
 });

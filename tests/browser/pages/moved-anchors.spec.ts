@@ -1,5 +1,6 @@
 // Links to an article's old anchors keep working through content/moved-anchors.yaml.
 import { setTimeout } from 'node:timers/promises';
+import { STEPS_SIMULATION_ID } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 const RENAMED = 'articles/single-copy-clusters/#where-the-seconds-went';
@@ -22,7 +23,9 @@ for (const javaScriptEnabled of [true, false]) {
       const heading = page.getByRole('heading', { name: 'Failover step by step' });
       await expect(heading).toBeInViewport({ ratio: 1 });
       // On a phone, the pinned figure covers more of the window than the header does.
-      const covers = page.locator('.site-header, [data-pinning] [data-pinned] #scc-two-nodes');
+      const covers = page.locator(
+        `.site-header, [data-pinning] [data-pinned] #${STEPS_SIMULATION_ID}`,
+      );
       const gap = async (): Promise<number> => {
         const bottoms = await covers.evaluateAll((all) =>
           all.map((element) => element.getBoundingClientRect().bottom),

@@ -1,11 +1,16 @@
+import { paragraphWithTerm } from '../support/paragraphs.ts';
 import { expect, test } from '../support/test.ts';
 
 test('A glossary entry links to the article section that uses the term', async ({ page }) => {
   await page.goto('glossary/#arbitration');
   const term = page.locator('#arbitration');
   await term.getByRole('link', { name: /^Single copy clusters/ }).click();
-  await expect(page).toHaveURL(/\/articles\/single-copy-clusters\/#failover-step-by-step$/);
-  await expect(page.getByRole('heading', { name: 'Failover step by step' })).toBeInViewport();
+  await expect(page).toHaveURL(/\/articles\/single-copy-clusters\/#./);
+  const heading = paragraphWithTerm(page, 'arbitration').locator(
+    'xpath=preceding::*[self::h2 or self::h3][1]',
+  );
+  await expect(heading).toHaveId(new URL(page.url()).hash.slice(1));
+  await expect(heading).toBeInViewport();
 });
 
 test('The letters stay in view, and list the terms of the current letter @desktop', async ({

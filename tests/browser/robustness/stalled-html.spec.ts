@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, get } from 'node:http';
 import { PassThrough } from 'node:stream';
 import type { AddressInfo } from 'node:net';
-import { ARTICLE_PATH, PlayerDriver } from '../support/player.ts';
+import { ARTICLE_PATH, PlayerDriver, STEPS_SIMULATION_ID } from '../support/player.ts';
 import { expect, test as base } from '../support/test.ts';
 
 interface StalledArticle {
@@ -49,12 +49,14 @@ test('Action links and parameters that arrive after their simulation has hydrate
   page,
   stalled,
 }) => {
-  const player = new PlayerDriver(page);
+  const player = new PlayerDriver(page, STEPS_SIMULATION_ID);
+  stalled.sendThrough(`data-simulation="${player.id}"`);
   stalled.sendThrough('</figcaption>');
   await page.goto(ARTICLE_PATH, { waitUntil: 'commit' });
+  await player.inlineAction('power-off NODE1').press('Enter');
   await player.expectState({ ready: true });
 
-  stalled.sendThrough('<figure class="wide simulation-figure" id="scc-heartbeat"');
+  stalled.sendThrough('data-simulation="scc-storage"');
   const handoff = player.actionLink('move EXMBX NODE2');
   await handoff.click();
   await player.expectState({ owner: 'NODE2' });

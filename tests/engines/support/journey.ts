@@ -2,6 +2,7 @@
 const journeyPage = (
   width: number,
   height: number,
+  simulationId: string,
   script: string,
 ): string => `<!doctype html><meta charset="utf-8"><title>A journey</title>
 <iframe width="${width}" height="${height}" src="/articles/single-copy-clusters/"></iframe>
@@ -17,7 +18,7 @@ const journeyPage = (
     }
     throw new Error('timed out waiting for ' + what);
   };
-  const simulation = '[data-simulation="scc-two-nodes"]';
+  const simulation = '[data-simulation="${simulationId}"]';
   try {
     ${script}
     await send('/answer', JSON.stringify(results));
@@ -29,6 +30,7 @@ const journeyPage = (
 export const JOURNEY_PAGE_HTML = journeyPage(
   1280,
   800,
+  'scc-two-nodes',
   `
     const answer = await until('a quiz answer', () => find('.guess[data-do="power-off NODE1"]'));
     answer.click();
@@ -77,20 +79,21 @@ export const JOURNEY_PAGE_HTML = journeyPage(
 export const PHONE_JOURNEY_PAGE_HTML = journeyPage(
   390,
   664,
+  'scc-failover',
   `
     const box = (selector) => find(selector).getBoundingClientRect();
     const read = (selector, top = 480) => frame.contentWindow.scrollBy(0, box(selector).top - top);
     // Directly below the picture, which then covers the step before it.
     const readStep = (position) => read('.waterfall > ' + position, 370);
-    await until('the player', () =>
-      find(simulation + ' .pinned-controls') && frame.contentDocument.readyState === 'complete');
+    await until('the first player', () =>
+      find('[data-ready="true"] .pinned-controls') && frame.contentDocument.readyState === 'complete');
     readStep(':nth-child(3)');
     await until('arbitration', () => find(simulation + '[data-phase="arbitration"]'));
     await until('the picture at the top', () => Math.abs(box(simulation).top) < 1);
     const array = box(simulation + ' .disk-array');
     const results = {
       height: Math.round(box(simulation).height),
-      diagramFits: array.bottom <= box('.pinned-controls').top && array.right <= 390,
+      diagramFits: array.bottom <= box(simulation + ' .pinned-controls').top && array.right <= 390,
       isStepBelowPicture: box('[data-now]').top > box(simulation).bottom,
     };
     readStep(':last-child');

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { findLabelProblems } from '../../support/diagram-labels.ts';
-import { ARTICLE_PATH, openPlayer, PlayerDriver } from '../../support/player.ts';
+import { ARTICLE_PATH, openPlayer, openStepsPlayer, PlayerDriver } from '../../support/player.ts';
 import { expect, test } from '../../support/test.ts';
 import { LANDSCAPE_TABLET, SMALL_PHONE } from '../../support/windows.ts';
 
@@ -8,10 +8,10 @@ const SCREEN = { width: 390, height: 664 };
 
 test.use({ viewport: SMALL_PHONE, contextOptions: { reducedMotion: 'reduce' } });
 
-/** The action of each frame, by article. */
+/** The failures that must have a frame, by article. */
 const FRAMES = {
   'high-availability-fundamentals': ['fail array'],
-  'local-continuous-replication': ['suspend-copy SG1', 'cut SERVER1.path-1', 'write SG1', 'fail E'],
+  'local-continuous-replication': ['suspend-copy SG1', 'write SG1', 'fail E'],
   'single-copy-clusters': ['cut private', 'fail array'],
 };
 
@@ -37,8 +37,12 @@ for (const [slug, actions] of Object.entries(FRAMES)) {
     await page.goto(`articles/${slug}/`);
 
     const frames = page.locator('.failure-frame:visible');
-    await expect(frames).toHaveCount(actions.length);
-    for (const [index, action] of actions.entries()) {
+    await expect(frames.first()).toBeVisible();
+    const framed = await frames
+      .locator('[data-do]')
+      .evaluateAll((all) => all.map(({ dataset }) => dataset['do']));
+    expect(framed).toEqual(expect.arrayContaining(actions));
+    for (const [index, action] of framed.entries()) {
       await test.step(`the frame of "${action}" plays to the result that it states`, async () => {
         const button = frames.nth(index).locator(`[data-do="${action}"]`);
         const player = new PlayerDriver(page, (await button.getAttribute('data-figure-id')) ?? '');
@@ -61,6 +65,16 @@ for (const [slug, actions] of Object.entries(FRAMES)) {
   });
 }
 
+test('A state that no action names has a still, as LCR’s loose cable does @phone', async ({
+  page,
+}) => {
+  await page.goto('articles/local-continuous-replication/');
+  const still = page.locator('.scene:has(#lcr-disks) .step-diagram').first();
+  await expect(still.locator('.static-status')).toHaveAttribute('data-tone', 'failed');
+  await still.scrollIntoViewIfNeeded();
+  await expect(still.locator('.cluster-diagram')).toBeInViewport({ ratio: 0.99 });
+});
+
 test('An anchor or a share link opens a player that a frame replaces @phone', async ({ page }) => {
   const player = await openPlayer(page, 'scc-storage');
   await expect(player.root).toBeHidden();
@@ -77,7 +91,7 @@ test('An anchor or a share link opens a player that a frame replaces @phone', as
 });
 
 test('The step diagrams stay when the reader changes a parameter @phone', async ({ page }) => {
-  await openPlayer(page);
+  await openStepsPlayer(page);
   await page.locator('.waterfall select').selectOption({ label: '20' });
   await expect(page.locator('.waterfall[data-changed] .cluster-diagram:visible')).toHaveCount(3);
 });

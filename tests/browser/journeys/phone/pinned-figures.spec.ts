@@ -3,6 +3,8 @@ import type { Page } from '@playwright/test';
 import { expectAccessible } from '../../support/accessibility.ts';
 import { installClock } from '../../support/clock.ts';
 import { expectUncovered } from '../../support/pinned.ts';
+import { paragraphWithAction } from '../../support/paragraphs.ts';
+import { FIRST_SIMULATION_ID, STEPS_SIMULATION_ID } from '../../support/player.ts';
 import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { leaveSheet, sheetOf } from '../../support/sheet.ts';
 import { expect, test } from '../../support/test.ts';
@@ -13,14 +15,16 @@ const PHONE = { width: 390, height: 664 };
 
 test.use({ viewport: PHONE });
 
-const playerOf = (page: Page) => page.locator('[data-simulation="scc-two-nodes"]');
+const playerOf = (page: Page, id = STEPS_SIMULATION_ID) =>
+  page.locator(`[data-simulation="${id}"]`);
 const stepOf = (page: Page, step: number) => page.locator('.waterfall > li').nth(step - 1);
 const scrollYOf = (page: Page) => page.evaluate(() => scrollY);
 
 async function openAtStep(page: Page, step: number): Promise<void> {
   await page.goto(SCC);
-  await expect(playerOf(page)).toHaveAttribute('data-ready', 'true');
+  await expect(playerOf(page, FIRST_SIMULATION_ID)).toHaveAttribute('data-ready', 'true');
   await scrollToReadingLine(stepOf(page, step));
+  await expect(playerOf(page)).toHaveAttribute('data-ready', 'true');
   await expect(stepOf(page, step)).toHaveAttribute('data-now');
   await expect.poll(async () => (await playerOf(page).boundingBox())?.y).toBe(0);
 }
@@ -54,7 +58,7 @@ test('A quiz gives its verdict at once, and its run can be paused and skipped @p
 }) => {
   await installClock(page);
   await page.goto(SCC);
-  const player = playerOf(page);
+  const player = playerOf(page, FIRST_SIMULATION_ID);
   const quiz = page.locator('.predict').first();
   await expect(player).toHaveAttribute('data-ready', 'true');
   await scrollToReadingLine(quiz);
@@ -78,7 +82,7 @@ test('The tools open the sheet and fold the picture without moving the text @pho
   page,
 }) => {
   await openAtStep(page, 7);
-  const figure = page.locator('#scc-two-nodes');
+  const figure = page.locator(`#${STEPS_SIMULATION_ID}`);
   const topOfStep = async () => (await stepOf(page, 7).boundingBox())?.y ?? 0;
   const top = await topOfStep();
 
@@ -131,14 +135,16 @@ test('A widget keeps its control, and the whole page is accessible @phone', asyn
 });
 
 test('A figure that leaves the stage keeps following the text @phone', async ({ page }) => {
-  await openAtStep(page, 5);
+  await page.goto(SCC);
+  const player = playerOf(page, FIRST_SIMULATION_ID);
+  await expect(player).toHaveAttribute('data-ready', 'true');
+  const paragraph = paragraphWithAction(page, FIRST_SIMULATION_ID, 'power-off NODE1');
+  await scrollToReadingLine(paragraph);
+  await expect(paragraph).toHaveAttribute('data-now');
   await scrollToReadingLine(page.locator('p:has([data-figure-id="heartbeats"])').first());
   await expect(page.locator('#heartbeats')).toBeInViewport();
   await expect(page.locator('p[data-now]:has([data-figure-id="heartbeats"])')).toHaveCount(1);
-  await expect(playerOf(page).locator('.pinned-controls')).toHaveAttribute(
-    'data-mode',
-    'following',
-  );
+  await expect(player.locator('.pinned-controls')).toHaveAttribute('data-mode', 'following');
 });
 
 test('Another scene’s figure takes the place of the pinned one for its paragraph @phone', async ({
@@ -146,7 +152,7 @@ test('Another scene’s figure takes the place of the pinned one for its paragra
 }) => {
   await page.goto('articles/local-continuous-replication/');
   const scene = page.locator('.scene:has(#one-change)');
-  await scrollToReadingLine(scene.locator('p:has(.do[data-figure-id="lcr"])').first());
+  await scrollToReadingLine(scene.locator('p:has([data-selects-state="lcr"])').first());
   await expect(page.locator('#lcr')).toBeInViewport({ ratio: 1 });
   await expect(page.locator('#one-change')).toBeHidden();
   await scrollToReadingLine(scene.locator('.scene-text li').nth(2));
@@ -176,7 +182,7 @@ test('Links and the keyboard never land behind the picture @phone', async ({ pag
   await page.goto(`${SCC}#failover-step-by-step`);
   await expect(playerOf(page)).toHaveAttribute('data-ready', 'true');
   await expectUncovered(page.locator(':target'));
-  const footnote = stepOf(page, 6).locator('sup a').first();
+  const footnote = page.locator('.waterfall sup a').last();
   await page.goto(`${SCC}#${await footnote.getAttribute('id')}`);
   await expectUncovered(footnote);
   await footnote.focus();
@@ -232,7 +238,7 @@ test('A laptop loads the script only when its window becomes narrow @desktop', a
   const isLoaded = () => requests.some((url) => url.includes('connect-pinned'));
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(SCC);
-  await expect(playerOf(page)).toHaveAttribute('data-ready', 'true');
+  await expect(playerOf(page, FIRST_SIMULATION_ID)).toHaveAttribute('data-ready', 'true');
   expect(isLoaded()).toBe(false);
   await page.setViewportSize(PHONE);
   await expect.poll(isLoaded).toBe(true);

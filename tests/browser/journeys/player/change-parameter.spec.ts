@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { downtimeShownIn, HEARTBEAT_SECONDS, secondsIn } from '../../support/durations.ts';
-import { openPlayer, PlayerDriver } from '../../support/player.ts';
+import { openStepsPlayer, PlayerDriver } from '../../support/player.ts';
 import { centre } from '../../support/sheet.ts';
 import { expect, test } from '../../support/test.ts';
 import { WITH_PANEL } from '../../support/windows.ts';
@@ -12,12 +12,14 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
   test(`Changing a parameter updates the text, draws the previous timeline and takes one click to undo ${deviceTag}`, async ({
     page,
   }) => {
-    const player = await openPlayer(page);
+    const player = await openStepsPlayer(page);
     const parameter = page.getByTitle('Select a different value');
     const box = await parameter.boundingBox();
     expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
     const detection = page.locator('.waterfall .length').first();
-    const outage = page.locator('[data-value="outage"][data-run="pull-the-plug"]').first();
+    const outage = page
+      .locator(`[data-value="outage"][data-run="pull-the-plug"][data-figure-id="${player.id}"]`)
+      .first();
     const originalTrack = player.root.locator('.original-track');
     await player.revealControls();
     const height = await player.root.evaluate(({ clientHeight }) => clientHeight);
@@ -90,13 +92,17 @@ for (const overflowAnchor of ['auto', 'none'])
     page,
   }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' });
-    const player = await openPlayer(page);
+    const player = await openStepsPlayer(page);
     await page
       .locator('html')
       .evaluate(({ style }, value) => style.setProperty('overflow-anchor', value), overflowAnchor);
     const parameter = page.getByTitle('Select a different value');
     const top = await centre(parameter);
+    const offset = await page.evaluate(() => scrollY);
     await parameter.selectOption('20');
     await expect(player.narration).toBeVisible();
+    await expect
+      .poll(() => page.evaluate(() => scrollY), 'the page makes room')
+      .toBeGreaterThan(offset);
     await expect.poll(async () => (await parameter.boundingBox())?.y).toBeCloseTo(top, 0);
   });

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../../support/accessibility.ts';
 import { advanceClock, installClock } from '../../support/clock.ts';
-import { ARTICLE_PATH, PlayerDriver } from '../../support/player.ts';
+import { ARTICLE_PATH, PlayerDriver, STEPS_SIMULATION_ID } from '../../support/player.ts';
 import { scrollToReadingLine, scrollWithGesture } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -77,7 +77,7 @@ test('Below a pinned figure, a run ends in the tray’s space, and reading on cl
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const { player, openTray, tile } = await open(page, ARTICLE_PATH);
+  const { player, openTray, tile } = await open(page, ARTICLE_PATH, STEPS_SIMULATION_ID);
   const steps = page.locator('.waterfall > li');
   const ending = player.root.locator('.run-tray');
   await scrollToReadingLine(steps.nth(6));
@@ -85,7 +85,7 @@ test('Below a pinned figure, a run ends in the tray’s space, and reading on cl
   await openTray();
   await tile('power-off NODE2').tap();
   await expect(ending.locator('[data-suggests^="power-on"]')).toBeInViewport({ ratio: 1 });
-  await expectAccessible(page, '[data-simulation="scc-two-nodes"]');
+  await expectAccessible(page, `[data-simulation="${player.id}"]`);
   const instant = await player.playbackPosition();
 
   await page.evaluate(() => scrollBy(0, -150));
@@ -95,7 +95,7 @@ test('Below a pinned figure, a run ends in the tray’s space, and reading on cl
   for (const isInSheet of [false, true]) {
     await scrollToReadingLine(steps.nth(isInSheet ? 4 : 0));
     await expect(page.locator('.waterfall > [data-now]')).toBeVisible();
-    if (isInSheet) await page.locator('#scc-two-nodes .open-sheet').press('Enter');
+    if (isInSheet) await page.locator(`#${player.id} .open-sheet`).press('Enter');
     const offer = player.root.locator('[data-offers=run]');
     await expect(offer).toBeInViewport({ ratio: 1 });
     await offer.press('Enter');
@@ -108,7 +108,7 @@ test('Back to your run brings back a figure that is leaving the window @phone', 
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const { player, openTray, tile } = await open(page, ARTICLE_PATH);
+  const { player, openTray, tile } = await open(page, ARTICLE_PATH, STEPS_SIMULATION_ID);
   await scrollToReadingLine(page.locator('.waterfall > li').first());
   await openTray();
   await tile('power-off NODE2').press('Enter');
@@ -129,7 +129,7 @@ test('A pinned figure’s button promises a repair only if its tray has one @pho
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const { player, openTray } = await open(page, ARTICLE_PATH);
+  const { player, openTray } = await open(page, ARTICLE_PATH, STEPS_SIMULATION_ID);
   const opener = player.root.locator('.pinned-controls [data-opens=actions]');
   for (const [step, service, repairCount] of [
     [0, 'down', 0],

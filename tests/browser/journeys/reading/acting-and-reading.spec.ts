@@ -1,5 +1,5 @@
 // After an action, no marked paragraph contradicts its figure.
-import { ARTICLE_PATH, PlayerDriver } from '../../support/player.ts';
+import { ARTICLE_PATH, PlayerDriver, STEPS_SIMULATION_ID } from '../../support/player.ts';
 import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { downtimeShownIn } from '../../support/durations.ts';
 import { expect, test } from '../../support/test.ts';
@@ -50,8 +50,10 @@ test('LCR waits for the reader to activate the copy, with the outage that the te
 test('A shared run stays until the reader reads on, and can then be restored @desktop', async ({
   page,
 }) => {
-  await page.goto(`${ARTICLE_PATH}#run=scc-two-nodes@1;at=70000;do=60200:fail+array`);
-  const player = new PlayerDriver(page);
+  await page.goto(
+    `${ARTICLE_PATH}#${STEPS_SIMULATION_ID}=scc-two-nodes@1;at=70000;do=60200:fail+array`,
+  );
+  const player = new PlayerDriver(page, STEPS_SIMULATION_ID);
   await player.expectState({ instant: 70_000 });
   for (const step of [0, 6]) await scrollToReadingLine(page.locator('.waterfall > li').nth(step));
   await player.expectState({ owner: 'NODE2', service: 'online' });

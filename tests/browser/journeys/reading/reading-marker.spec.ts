@@ -1,7 +1,13 @@
 import type { Locator, Page } from '@playwright/test';
 import { pagePaths } from '../../pages/support/site.ts';
 import { locate } from '../../support/light-dom.ts';
-import { ARTICLE_PATH, PlayerDriver, openPlayer } from '../../support/player.ts';
+import {
+  ARTICLE_PATH,
+  openPlayer,
+  openStepsPlayer,
+  PlayerDriver,
+  STEPS_SIMULATION_ID,
+} from '../../support/player.ts';
 import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -85,10 +91,12 @@ for (const article of articles) {
 test('The marker follows the reader’s choices, and leaves when the reader operates the figure @desktop', async ({
   page,
 }) => {
-  const player = await openPlayer(page);
+  await openPlayer(page);
   await expect(marked(page)).toHaveCount(0);
+  const player = new PlayerDriver(page, STEPS_SIMULATION_ID);
   await scrollToReadingLine(step(page, 3));
   await expect(step(page, 3)).toHaveAttribute('data-now');
+  await player.expectState({ ready: true });
 
   await test.step('a click on plain text chooses its step, but selecting a word does not', async () => {
     const name = step(page, 4).locator('strong');
@@ -130,7 +138,7 @@ for (const menu of ['Break something', 'More'])
   test(`Reading on closes the ${menu} menu, and later figures appear @desktop`, async ({
     page,
   }) => {
-    const player = await openPlayer(page);
+    const player = await openStepsPlayer(page);
     await player.button(menu).click();
     await expect(player.root.getByRole('dialog')).toBeVisible();
     await scrollToReadingLine(step(page, 3));
@@ -138,7 +146,7 @@ for (const menu of ['Break something', 'More'])
     await expect(player.root.getByRole('dialog')).toBeHidden();
 
     await player.button(menu).press('Enter');
-    const next = page.locator('.scene').nth(1);
+    const next = page.locator('.scene:has(#scc-storage)');
     await scrollToReadingLine(next);
     await expect(next.locator('.scene-figure')).toHaveAttribute('data-on-stage');
     await expect(page.locator('.popover')).toHaveCount(0);
@@ -148,7 +156,7 @@ test.describe('With animation', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
   test('A ring stops a run and shows its step @desktop', async ({ page }) => {
-    const player = await openPlayer(page);
+    const player = await openStepsPlayer(page);
     await scrollBlockTo(step(page, 2), BELOW_READING_LINE);
     await player.root.locator('.playback > .play').press('Enter');
     await player.expectState({ playing: true });
@@ -221,7 +229,7 @@ test('A screen reader finds every figure, and can skip a diagram’s parts @desk
 test('The marked paragraph’s tab joins the figure only while the figure is beside it @desktop', async ({
   page,
 }) => {
-  await openPlayer(page);
+  await openStepsPlayer(page);
   await scrollToReadingLine(step(page, 2));
   await expect(marked(page)).toHaveAttribute('data-joined');
   await page.goto('articles/local-continuous-replication/');

@@ -1,4 +1,4 @@
-import { openPlayer, openPlayerWithClockPaused } from '../../support/player.ts';
+import { openPlayerWithClockPaused, openStepsPlayer } from '../../support/player.ts';
 import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -11,7 +11,7 @@ for (const viewport of [
   }) => {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    const player = await openPlayer(page);
+    const player = await openStepsPlayer(page);
     await player.act('power-off NODE2');
     await expect(player.narration).toHaveAttribute('data-ending');
     const instant = await player.playbackPosition();
@@ -23,7 +23,7 @@ for (const viewport of [
     await expect(offer).toBeInViewport({ ratio: 0.99 });
     await expect(page.locator('.follow-text')).toBeHidden();
     await offer.click();
-    await player.expectState({ owner: 'NODE1', instant });
+    await player.expectState({ owner: 'none', instant });
     await expect(player.narration).toHaveAttribute('data-ending');
     await page.mouse.wheel(0, viewport.height / 3 - 10);
     await player.expectState({ instant });
@@ -79,7 +79,7 @@ test('With reduced motion, a button whose ending is on the stage shows the start
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const player = await openPlayerWithClockPaused(page);
+  const player = await openPlayerWithClockPaused(page, openStepsPlayer);
   const handoff = player.actionLink('move EXMBX NODE2');
   await handoff.dispatchEvent('click');
   await player.expectState({ owner: 'NODE2' });

@@ -2,9 +2,10 @@ import type { Locator, Page } from '@playwright/test';
 import {
   ARTICLE_PATH,
   FIRST_SIMULATION_ID,
-  PlayerDriver,
   openPlayer,
   openPlayerWithClockPaused,
+  openStepsPlayer,
+  PlayerDriver,
 } from '../../support/player.ts';
 import {
   paragraphWithAction,
@@ -17,8 +18,6 @@ import { pagePaths } from '../../pages/support/site.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const firstGuessButton = (page: Page): Locator =>
-  page.locator('.predict').first().getByRole('button').first();
 const phase = (page: Page, index: number): Locator => page.locator('.waterfall > li').nth(index);
 const visiblePlayers = (page: Page): Locator =>
   page.locator('[data-simulation]').filter({ visible: true });
@@ -26,11 +25,11 @@ const visiblePlayers = (page: Page): Locator =>
 test.describe('With animation', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('After a guess, scrolling pauses playback and shows each failover step @desktop @deep', async ({
+  test('After an action, scrolling pauses playback and shows each failover step @desktop @deep', async ({
     page,
   }) => {
-    const player = await openPlayer(page);
-    await firstGuessButton(page).click();
+    const player = await openStepsPlayer(page);
+    await player.inlineAction('power-off NODE1').click();
     await player.expectState({ playing: true });
     const historyLength = await page.evaluate(() => history.length);
     const url = page.url();
@@ -46,7 +45,7 @@ test.describe('With animation', () => {
   });
 
   test('A menu that is opened between two failover steps stays open @desktop', async ({ page }) => {
-    const player = await openPlayerWithClockPaused(page);
+    const player = await openPlayerWithClockPaused(page, openStepsPlayer);
     for (const index of [0, 2]) {
       const before = await player.playbackPosition();
       await phase(page, index).evaluate((step) =>
@@ -68,17 +67,17 @@ test.describe('With animation', () => {
 test('Using the stage stops it following the text until the reader reads on @desktop', async ({
   page,
 }) => {
-  const player = await openPlayer(page);
+  const player = await openStepsPlayer(page);
   await scrollToReadingLine(phase(page, 1));
   await player.expectState({ phase: 'regroup' });
   await player.slider.press('ArrowRight');
   await expect(page.locator('[data-now]')).toHaveCount(0);
-  await scrollToReadingLine(phase(page, 3));
-  await player.expectState({ phase: 'disks' });
+  await scrollToReadingLine(phase(page, 5));
+  await player.expectState({ phase: 'recovery' });
 
   await player.part('NODE2').click();
-  await scrollToReadingLine(paragraphWithAction(page, 'scc-resources', 'power-off NODE1'));
-  await expect(new PlayerDriver(page, 'scc-resources').diagram).toBeVisible();
+  await scrollToReadingLine(paragraphWithAction(page, 'scc-storage', 'fail array'));
+  await expect(new PlayerDriver(page, 'scc-storage').diagram).toBeVisible();
   await expect(player.partMenu).toHaveCount(0);
 });
 
@@ -95,7 +94,7 @@ test('The stage follows the text as the reader scrolls @desktop @quick @content'
         'scc-resources',
         { service: 'coming-back', owner: 'NODE2' },
       ],
-      [paragraphWithState(page, 'scc-storage', 'fail array'), 'scc-storage', { service: 'down' }],
+      [paragraphWithAction(page, 'scc-storage', 'fail array'), 'scc-storage', { service: 'down' }],
       [
         paragraphWithAction(page, 'scc-storage', 'cut NODE1.path-1'),
         'scc-storage',
@@ -129,7 +128,7 @@ test('An anchor or a share link selects its simulation, which then stops followi
   const storage = new PlayerDriver(page, 'scc-storage');
   await page.goto(`${ARTICLE_PATH}#run=scc-storage@2;at=61000;do=60201:power-off+NODE1`);
   await expect(storage.root).toBeVisible();
-  await scrollToReadingLine(paragraphWithState(page, 'scc-storage', 'fail array'));
+  await scrollToReadingLine(paragraphWithAction(page, 'scc-storage', 'fail array'));
   await storage.expectState({ instant: 61_000 });
 });
 

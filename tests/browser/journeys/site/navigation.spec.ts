@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { paragraphWithTerm } from '../../support/paragraphs.ts';
 import { expect, test } from '../../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -21,12 +22,8 @@ async function scrollHalfway(page: Page): Promise<void> {
 }
 
 async function checkPinnedSimulation(page: Page): Promise<void> {
-  const scene = page.locator('.scene').first();
-  await scene
-    .locator('.scene-figure ~ .scene-text')
-    .first()
-    .evaluate((text) => text.scrollIntoView());
-  const status = scene.locator('.status').first();
+  await paragraphWithTerm(page, 'active-copy').evaluate((text) => text.scrollIntoView());
+  const status = page.locator('[data-simulation="lcr"] > .status');
   await expect(status).toBeInViewport();
   await expect.poll(() => topOf(status)).toBeGreaterThanOrEqual((await headerBottom(page)) - 1);
 }

@@ -17,18 +17,24 @@ async function centreOf(part: Locator): Promise<number> {
 }
 
 test('Each paragraph selects the state that it describes @desktop', async ({ page }) => {
-  for (const [path, id, settings] of [
-    [SCC, 'heartbeats', ['6', '2', '10', '6']],
-    [LCR, 'redelivery', ['before', 'failure', 'activation']],
-    [LCR, 'damage', ['before', 'accident', 'replay']],
+  for (const [path, id, attribute] of [
+    [SCC, 'heartbeats', 'threshold'],
+    [LCR, 'redelivery', 'step'],
+    [LCR, 'damage', 'moment'],
   ] as const) {
     if (!page.url().endsWith(path)) await page.goto(path);
     const cases = page.locator(`#${id} .cases`);
-    for (const [index, setting] of settings.entries()) {
-      await scrollToReadingLine(page.locator(`p:has(.do[data-figure-id="${id}"])`).nth(index));
+    const button = `.do[data-figure-id="${id}"]`;
+    const settings = new Set<string>();
+    for (const paragraph of await page.locator(`p:has(${button})`).all()) {
+      const action = await paragraph.locator(button).first().getAttribute('data-do');
+      const setting = String(JSON.parse(action ?? '')[attribute]);
+      settings.add(setting);
+      await scrollToReadingLine(paragraph);
       await expect(cases).toHaveAttribute('data-setting', setting);
       await expect(cases).toBeVisible();
     }
+    expect(settings.size, `the states of ${id}`).toBeGreaterThan(1);
   }
 });
 

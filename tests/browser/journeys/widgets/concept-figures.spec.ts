@@ -9,6 +9,14 @@ import { leaveSheet } from '../../support/sheet.ts';
 const FUNDAMENTALS = 'articles/high-availability-fundamentals/';
 const SCC = 'articles/single-copy-clusters/';
 const LCR = 'articles/local-continuous-replication/';
+const FIGURES_OF_PART_1 = [
+  'single-server',
+  'recovery-timeline',
+  'one-outage-a-year',
+  'years',
+  'uptime-strip',
+  'calculator',
+];
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -34,7 +42,7 @@ test('A reader explores nines, recovery objectives and spares beside the text', 
   await test.step('the uptime strip follows the text and then the keyboard', async () => {
     const figure = await readSection(
       page,
-      'measuring-availability-nines-mtbf-and-mttr',
+      'calculating-availability-from-mtbf-and-mttr',
       'uptime-strip',
     );
     await expect(figure.locator('.uptime-outage')).toHaveCount(4);
@@ -52,6 +60,9 @@ test('A reader explores nines, recovery objectives and spares beside the text', 
 
   await test.step('the failure stays under the pointer while it is dragged', async () => {
     const figure = await readSection(page, 'setting-targets-rto-rpo-and-slas', 'recovery-timeline');
+    await scrollToReadingLine(
+      page.locator('p:has([data-figure-id="recovery-timeline"][data-do*=":20"])').first(),
+    );
     await expectTone(figure, 'failed');
     const handle = figure.locator('.plot-handle');
     const { x = 0, y = 0, width = 0 } = (await handle.boundingBox()) ?? {};
@@ -89,7 +100,7 @@ for (const { tags, ...viewport } of [
     page,
   }) => {
     await page.setViewportSize(viewport);
-    for (const id of ['single-server', 'recovery-timeline', 'uptime-strip', 'calculator', 'years'])
+    for (const id of FIGURES_OF_PART_1)
       await test.step(id, async () => {
         await page.goto(`${FUNDAMENTALS}#${id}`);
         const figure = page.locator(`#${id} [data-ready="true"]`);
@@ -199,13 +210,17 @@ test.describe('On a phone', () => {
   test('A reader drags the failure with a finger and taps a component', async ({ page }) => {
     await page.goto(FUNDAMENTALS);
     const slider = page.getByRole('slider', { name: 'Time of the failure' });
-    const { x, y } = await scrollToAndMeasure(page.locator('#recovery-timeline .plot-handle'));
+    const { x, y, width } = await scrollToAndMeasure(
+      page.locator('#recovery-timeline .plot-handle'),
+    );
     await expect(slider).toBeEnabled();
     const session = await page.context().newCDPSession(page);
-    for (const offset of [68, 100, 150, 200])
+    const start = x + width / 2;
+    const rightEdge = await page.evaluate(() => innerWidth - 1);
+    for (const share of [0, 0.25, 0.5, 1])
       await session.send('Input.dispatchTouchEvent', {
-        type: offset === 68 ? 'touchStart' : 'touchMove',
-        touchPoints: [{ x: x + offset, y: y + 14 }],
+        type: share === 0 ? 'touchStart' : 'touchMove',
+        touchPoints: [{ x: start + share * (rightEdge - start), y: y + 14 }],
       });
     await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     await expect(slider).toHaveValue('24');
@@ -225,7 +240,8 @@ test.describe('On a phone', () => {
 async function expectStaticVersions(page: Page): Promise<void> {
   const drawings = page.locator('[data-figure] .cluster-diagram:visible');
   await page.goto(FUNDAMENTALS);
-  await expect(page.locator('.frame-picture:visible')).toHaveCount(5);
+  for (const id of FIGURES_OF_PART_1)
+    await expect(page.locator(`#${id} .frame-picture`)).toBeVisible();
   await expect(page.locator('#uptime-strip .slider-handle:visible')).toHaveCount(2);
   await expect(page.locator('#years .causes:visible')).toHaveCount(2);
   await expect(page.locator('#protection .drawing:visible')).toHaveCount(3);

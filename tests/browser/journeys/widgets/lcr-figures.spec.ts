@@ -70,7 +70,7 @@ for (const [width, height, colorScheme] of [
       await expect(figure).toHaveJSProperty('clientHeight', before);
       await expectAccessible(page, '#dumpster');
       await figure.getByRole('slider').press('Home');
-      await page.locator('.do[data-figure-id="dumpster"]').press('Enter');
+      await page.locator('.do[data-figure-id="dumpster"][data-do*="8h"]').press('Enter');
       await expect(figure.locator('.case-verdict b').first()).toContainText('7,437');
     });
   });

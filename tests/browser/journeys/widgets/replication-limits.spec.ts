@@ -1,5 +1,5 @@
 import { expectAccessible } from '../../support/accessibility.ts';
-import { paragraphWithAction } from '../../support/paragraphs.ts';
+import { paragraphWithTerm } from '../../support/paragraphs.ts';
 import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -33,12 +33,12 @@ for (const { path, id, key, tone, rows } of FIGURES) {
   });
 }
 
-test('CCR’s votes appear only beside text about the witness @desktop', async ({ page }) => {
+test('CCR’s votes stay hidden until the text introduces the witness @desktop', async ({ page }) => {
   await page.goto(CCR);
   const player = page.locator('[data-simulation="ccr"][data-ready="true"]');
-  await scrollToReadingLine(page.locator('li:has(.term[href$="#file-share-witness"])').first());
+  await scrollToReadingLine(paragraphWithTerm(page, 'file-share-witness'));
   await expect(player.locator('.quorum-row')).toHaveCSS('opacity', '1');
-  await scrollToReadingLine(paragraphWithAction(page, 'ccr', 'power-off NODE1'));
+  await scrollToReadingLine(paragraphWithTerm(page, 'log-shipping'));
   await expect(player.locator('.quorum-row')).toHaveCSS('opacity', '0');
 });
 
