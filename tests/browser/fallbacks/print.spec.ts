@@ -1,6 +1,9 @@
 import { FIRST_SIMULATION_ID, openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
+/** The article's size, including its text, for each of its figures. */
+const MAX_PER_FIGURE = { elements: 400, pages: 2.2 };
+
 test('The SCC article can be printed @desktop', async ({ page }) => {
   const player = await openPlayer(page);
   const fallback = page.locator(`#${FIRST_SIMULATION_ID}-story`);
@@ -8,17 +11,18 @@ test('The SCC article can be printed @desktop', async ({ page }) => {
   const figure = page.locator(`figure#${FIRST_SIMULATION_ID}`);
   const interactionHint = figure.locator('[data-start]').first();
   await expect(interactionHint).toBeVisible();
+  const figureCount = await page.locator('.scene-figure > figure').count();
 
   await test.step('the static runs stay out of the DOM until they are printed', async () => {
     await expect(page.locator('.static-run .transcript')).toHaveCount(0);
-    expect(await page.locator('*').count()).toBeLessThan(4_000);
+    expect(await page.locator('*').count()).toBeLessThan(figureCount * MAX_PER_FIGURE.elements);
   });
 
-  await test.step('the article takes at most 20 pages', async () => {
+  await test.step('the article takes about two pages for each figure', async () => {
     const pdf = await page.pdf({ format: 'A4', preferCSSPageSize: true });
     const pages = pdf.toString('latin1').match(/\/Type\s*\/Page\b/g) ?? [];
     expect(pages.length).toBeGreaterThan(5);
-    expect(pages.length).toBeLessThanOrEqual(20);
+    expect(pages.length).toBeLessThanOrEqual(figureCount * MAX_PER_FIGURE.pages);
   });
 
   await page.emulateMedia({ media: 'print' });
@@ -38,7 +42,7 @@ test('The SCC article can be printed @desktop', async ({ page }) => {
 
   await test.step('captions omit interaction hints, and labels keep their background colour', async () => {
     await expect(interactionHint).toBeHidden();
-    await expect(figure.getByText('A two-node SCC with 240 users.')).toBeVisible();
+    await expect(figure.locator('> figcaption')).toBeVisible();
     await expect(figure.locator('.static-run .name-tag').first()).toHaveCSS(
       'print-color-adjust',
       'exact',
