@@ -60,11 +60,9 @@ test('A reader explores nines, recovery objectives and spares beside the text', 
 
   await test.step('the failure stays under the pointer while it is dragged', async () => {
     const figure = await readSection(page, 'setting-targets-rto-rpo-and-slas', 'recovery-timeline');
-    await scrollToReadingLine(
-      page.locator('p:has([data-figure-id="recovery-timeline"][data-do*=":20"])').first(),
-    );
-    await expectTone(figure, 'failed');
     const handle = figure.locator('.plot-handle');
+    await figure.getByRole('slider').fill('12');
+    await expectTone(figure, 'failed');
     const { x = 0, y = 0, width = 0 } = (await handle.boundingBox()) ?? {};
     await page.mouse.move(x + width / 2, y + 10);
     await page.mouse.down();
