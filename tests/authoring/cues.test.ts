@@ -55,6 +55,7 @@ test.each([
   ['until="5"', [/unit/]],
   ['from="2m" until="1m"', [/make "until" later than 2m/]],
   ['from="clients" until="disks"', [/no "disks" moment/]],
+  ['from="end"', [/remove "from"/]],
   ['from="1m" until="2m"', []],
   ['from="disks" until="recovered"', []],
 ])('the playback limits %s are checked', (attributes, messages) => {
@@ -166,4 +167,24 @@ test('the run and the tag that are suggested for a follow-up button are valid', 
   const [withEntry] = problemsWith('<Do action="wake NODE2">', `  - ${entry}`);
   expect(withEntry).toContain(tag);
   expect(withEntry).not.toContain(entry);
+});
+
+test.each([
+  ['action="fail E"', 'action="activate-copy SG1"', ['run="twice"']],
+  ['action="activate-copy SG1" run="twice"', 'action="fail E" run="twice"', ['from="90m"']],
+  ['action="activate-copy SG1" run="twice"', 'action="fail E" run="twice" from="90m"', []],
+  ['action="fail E"', 'action="activate-copy SG1" run="twice"', []],
+  ['action="fail E"', 'action="fail L"', []],
+])('after <Do %s>, <Do %s> is told to add %j', (first, second, fixes) => {
+  const tries = [
+    '{ id: cable, label: Cable, do: [0s cut SERVER1.path-1] }',
+    '{ id: twice, label: Twice, do: [0s fail E, 10m activate-copy SG1, 80m repair E, 90m fail E] }',
+  ];
+  const problems = problemsForFiles({
+    'content/scenarios/mine.yaml': `title: Mine\nversion: 1\nextends: lcr\ntry: [${tries.join(', ')}]\n`,
+    'content/articles/mine.mdx': articleSource(
+      `<Simulation scenario="mine" caption="Mine." />\n\n<Do ${first}>One</Do>.\n\n<Do ${second}>Two</Do>.`,
+    ),
+  });
+  expect(problems).toEqual(fixes.map((fix) => expect.stringContaining(`add ${fix}`)));
 });

@@ -6,7 +6,7 @@ import { describeRefusedActions } from '../../refused-actions.ts';
 import type { MdxComponentUsage } from '../mdx-component-usages.ts';
 import { attentionProblems } from './attention.ts';
 import { resolveCue, timedActionsOf } from './cue.ts';
-import { describeFollowUp } from './follow-up-action.ts';
+import { describeFollowUp, restartWarnings } from './follow-up-action.ts';
 import { impliedRunProblems } from './implied-run.ts';
 import { actionTextsOf, planWithRunFirst, runTimedActions } from './run-reference.ts';
 import {
@@ -128,5 +128,7 @@ export function doOrShowProblems(
   const runProblems = refusedActionProblems(use, earlierButtons, plan);
   if (runProblems.length === 0) runProblems.push(...timesInRunProblems(use.attributes, playedPlan));
   if (runProblems.length === 0) runProblems.push(...lateTimeWarnings(use, playedPlan));
+  if (runProblems.length === 0)
+    runProblems.push(...restartWarnings(use, earlierButtons.at(-1), plan));
   return [...impliedRunProblems(use, plan), ...runProblems];
 }

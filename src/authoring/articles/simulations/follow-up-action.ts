@@ -1,5 +1,5 @@
 import { ActionError, formatAction, parseAction, type Plan } from '#model';
-import { catchErrorMessage } from '../../problems.ts';
+import { catchErrorMessage, type Problem } from '../../problems.ts';
 import type { MdxComponentUsage } from '../mdx-component-usages.ts';
 import { actionTextsOf } from './run-reference.ts';
 
@@ -41,4 +41,39 @@ export function describeFollowUp(
     ? ''
     : `add { id: ${id}, label: ${actions.join(' then ')}, do: [${timedActions.join(', ')}] } to the "try" list of scenario "${plan.scenario.id}", and `;
   return `"${action}" has no effect, because a <Do> without "run" starts from the initial state; to continue after "${actions.at(-2)}", ${entry}write <Do action="${action}" run="${id}">`;
+}
+
+/**
+ * Warns about a valid `<Do>` that goes back to the start, although a scripted run performs its
+ * action after that of the previous button.
+ */
+export function restartWarnings(
+  { attributes: { action, run, from } }: MdxComponentUsage,
+  previous: MdxComponentUsage | undefined,
+  plan: Plan,
+): Problem[] {
+  const before = previous?.attributes['action']?.value;
+  if (!action || !before || from) return [];
+  if (catchErrorMessage(() => parseAction(plan, before), ActionError)) return [];
+  const [earlier = '', own = ''] = [before, action.value].map((text) =>
+    formatAction(parseAction(plan, text)),
+  );
+  const { tries } = plan.scenario;
+  const canStart = tries.filter((script) => actionTextsOf(plan, script)[0] === own);
+  // Without `run`, an action that can start a run is an alternative to the previous one.
+  if (earlier === own || (!run && canStart.length > 0)) return [];
+  const scripts = run
+    ? canStart.filter(({ id }) => id === run.value && id === previous.attributes['run']?.value)
+    : tries;
+  return scripts
+    .flatMap((script) => {
+      const actions = actionTextsOf(plan, script);
+      const index = actions.includes(earlier) ? actions.indexOf(own, actions.indexOf(earlier)) : -1;
+      const [time] = script.do[index]?.split(' ') ?? [];
+      if (!time) return [];
+      const fix = run ? `from="${time}"` : `run="${script.id}"`;
+      const message = `this button starts again from the initial state; to continue after "${before}", add ${fix}`;
+      return { ...action.location, message, isWarning: true };
+    })
+    .slice(0, 1);
 }

@@ -38,6 +38,8 @@ export const invalidTimeProblems = ({ at, from, until }: Attributes): Problem[] 
 /** Reports a name that the run of an otherwise valid tag does not have, and limits in the wrong order. */
 export function timesInRunProblems(attributes: Attributes, plan: Plan, run?: string): Problem[] {
   const { at, from, until } = attributes;
+  if (from?.value === 'end')
+    return [{ ...from.location, message: 'nothing is left to play from the end; remove "from"' }];
   // Typed times need no simulation.
   if (!until && ![at, from].some((time) => time && TIME_NAMES.includes(time.value))) return [];
   try {
