@@ -10,6 +10,10 @@ function convert(text: string): string {
   });
 }
 
+test('an instruction that applies only on screen is not exported', () => {
+  expect(convert('Text.<span class="on-screen"> Select a dot.</span>')).toBe('Text.\n');
+});
+
 test('a see-also element is exported only if its links are offered', () => {
   const text = ['a', 'b'].map((name) => `<p class="see-also">See [${name}](/${name}/).</p>`);
   const markdown = replaceComponents(text.join('\n\n'), {

@@ -3,17 +3,19 @@ import type { ArticleLink } from '../../products/load.ts';
 import { isJsxElement, type MdxNode } from '../mdx.ts';
 import { pagePathOfUrl } from './links.ts';
 
-/** True for an element with the class `see-also`, which is published only if all its links are. */
-export const isSeeAlso = (node: MdxNode): boolean =>
+export const hasClass = (node: MdxNode, className: string): boolean =>
   isJsxElement(node) &&
   (node.attributes ?? []).some(
     ({ name, value }) =>
-      name === 'class' && typeof value === 'string' && value.split(/\s+/).includes('see-also'),
+      name === 'class' && typeof value === 'string' && value.split(/\s+/).includes(className),
   );
 
+/** Leaves out the `see-also` elements, which are published only if all their links are. */
 export const withoutSeeAlso = (node: MdxNode): MdxNode => ({
   ...node,
-  children: (node.children ?? []).filter((child) => !isSeeAlso(child)).map(withoutSeeAlso),
+  children: (node.children ?? [])
+    .filter((child) => !hasClass(child, 'see-also'))
+    .map(withoutSeeAlso),
 });
 
 /** Returns one warning that lists every link to an unpublished page, at the first of them. */
