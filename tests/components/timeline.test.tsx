@@ -85,39 +85,18 @@ test('following the text shows only the labels reached so far, and none is curre
   simulation.skipToEnding();
   simulation.seek(cursor + 10_000);
   const timeline = renderTimeline(simulation, true);
-  expect(timeline.querySelectorAll('[data-reached="true"]')).toHaveLength(1);
+  expect(timeline.querySelectorAll('[data-reached="true"]')).toHaveLength(2);
   expect(timeline.querySelector('[aria-current]')).toBeNull();
 });
 
-/** Returns the roles of the moments that have a label while the text drives the figure. */
-function rolesWhileFollowing(simulation: SimulationStore): readonly (string | undefined)[] {
-  const moments = simulation.$view.get().episode?.moments ?? [];
-  return [...renderTimeline(simulation, true).querySelectorAll<HTMLElement>('[data-event]')].map(
-    ({ dataset }) => moments.find(({ id }) => String(id) === dataset['event'])?.role,
-  );
-}
-
-test.each(['scc-two-nodes', 'ccr'])(
-  'in %s, following the text labels only the failure and the recovery',
-  (scenario) => {
-    const simulation = createTestSimulation(scenario);
-    simulation.act('power-off NODE1');
-    simulation.skipToEnding();
-    expect(rolesWhileFollowing(simulation)).toEqual(['fault', 'recovery']);
-  },
-);
-
-test('following the text also labels the action that a manual recovery needed', () => {
-  expect(rolesWhileFollowing(afterThreeRepairs())).toEqual(['fault', 'action', 'recovery']);
-});
-
-test('following a run without an outage also labels its last moment', () => {
-  const simulation = createTestSimulation('lcr-night');
-  simulation.playScriptedRun(simulation.plan.scenario.tries[0]?.id ?? '');
+test.each(['scc-two-nodes', 'ccr'])('in %s, following the text labels every marker', (scenario) => {
+  const simulation = createTestSimulation(scenario);
+  simulation.act('power-off NODE1');
   simulation.skipToEnding();
-  const roles = rolesWhileFollowing(simulation);
-  expect(roles.length).toBeGreaterThan(1);
-  expect(roles).not.toContain('recovery');
+  const timeline = renderTimeline(simulation, true);
+  const { length } = timeline.querySelectorAll('.moment-marker');
+  expect(length).toBeGreaterThan(2);
+  expect(timeline.querySelectorAll('[data-reached="true"]')).toHaveLength(length);
 });
 
 test('the copy queue is charted for a suspension, but not for a reseed', () => {

@@ -45,21 +45,6 @@ function recoveryActionsOf(episode: Episode): readonly KeyMoment[] {
   return [...times.values()].flatMap((shared) => shared.slice(0, 1)).toReversed();
 }
 
-/** Keeps the failures and the recovery, for a run whose steps the article's text describes. */
-export function outlineOf(markers: readonly Marker[], episode: Episode): readonly Marker[] {
-  // Without the administrator's action, the system would seem to have healed itself.
-  const [lastAction] = recoveryActionsOf(episode);
-  // A run without a recovery keeps its last moment instead, which gives the timeline its scale.
-  const end = markers.findLast(({ role }) => role === 'recovery') ?? markers.at(-1);
-  return markers.filter(
-    ({ id, role, rank }) =>
-      rank === 0 ||
-      role === 'fault' ||
-      role === 'recovery' ||
-      [lastAction?.id, end?.id].includes(id),
-  );
-}
-
 /**
  * Returns one marker for each time that the moments show, named by its most important moment. A
  * recovery never hides the action that led to it, or the system would seem to have healed itself.
