@@ -71,3 +71,13 @@ test('a second challenger’s bus reset can cost a running owner the quorum disk
   const challengerFails = split.at(`${reservedAt - 500}ms`, 'power-off NODE3').run('1m');
   expect(firstInvariantViolation(challengerFails.execution)).toBeNull();
 });
+
+test('a wait that ends before the next renewal costs a running owner the quorum disk, but the owner stops before the winner takes over (Microsoft KB 309186)', () => {
+  const run = cluster({ publicRole: 'client', parameters: { arbitrationReserveDelay: 1_000 } })
+    .at('0s', 'cut private')
+    .run('1m');
+  expect(run.when('cluster-service-stopped', 'NODE1')).toBeLessThan(
+    run.when('quorum-taken', 'NODE2'),
+  );
+  expect(firstInvariantViolation(run.execution)).toBeNull();
+});

@@ -236,7 +236,7 @@ function challengeReason(
   const wait = describeDuration(waitMs);
   switch (by) {
     case 'reset':
-      return `${node} resets the SCSI bus to clear the disk’s reservation, and then waits ${wait}. If the node that owns the disk is still running, that node reserves the disk again within ${describeReservationRenewalPeriod(plan)}.`;
+      return `${node} resets the SCSI bus to clear the disk’s reservation, and then waits ${wait}. If the node that owns the disk is still running, that node tries to reserve the disk again within ${describeReservationRenewalPeriod(plan)}.`;
     case 'registration':
       return `${node} tries to claim the disk by registering a reservation key. If the node that owns the disk is still running, that node removes the key and keeps the disk. The simulation assumes that the owner looks for new keys every ${describeReservationRenewalPeriod(plan)}, and that ${node} waits ${wait}.`;
     case 'lock':
