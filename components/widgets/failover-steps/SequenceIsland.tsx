@@ -8,6 +8,7 @@ import {
   type ArbitrationSequence,
 } from '#widgets/failover-steps/index.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';
+import { useIsLedByText } from '../../simulation/player/led-by-text.ts';
 import { RunView, type RunViewProps } from '../../simulation/player/RunView.tsx';
 import {
   SimulationPlayer,
@@ -15,6 +16,7 @@ import {
 } from '../../simulation/player/SimulationPlayer.tsx';
 import { useStore } from '../../shared/rendering/use-store.ts';
 import { SegmentedControl } from '../../shared/controls/SegmentedControl.tsx';
+import { QuorumLock } from './QuorumLock.tsx';
 import { SequenceDiagram, hasShortNames } from './SequenceDiagram.tsx';
 import { RangeInput } from '../../shared/controls/RangeInput.tsx';
 
@@ -44,8 +46,9 @@ function displayedRunOf(current: NarratedRun, isPreview: boolean): DisplayedRun 
 }
 
 /** Shows the sequence at the playback position, and lets the reader move through it. */
-function SequenceView({ simulation, commands, ready }: RunViewProps): VNode | null {
-  const { narratedRun, cursor } = useStore(simulation.$view);
+function SequenceView({ id, simulation, commands, ready }: RunViewProps): VNode | null {
+  const { narratedRun, cursor, frame } = useStore(simulation.$view);
+  const isLedByText = useIsLedByText(id);
   const { plan, firstActionAt } = narratedRun;
   const isPreview = firstActionAt === null && cursor <= plan.scenario.start;
   const { actions, sequences, scriptId } = useMemo(
@@ -71,7 +74,12 @@ function SequenceView({ simulation, commands, ready }: RunViewProps): VNode | nu
         onSelect={commands.playScriptedRun}
       />
       <div class="plot-area" data-short-names={hasShortNames(sequence)}>
-        <SequenceDiagram sequence={sequence} at={position} hasHandle />
+        <SequenceDiagram
+          sequence={sequence}
+          at={position}
+          hasHandle
+          hidesFuture={isLedByText && !isPreview}
+        />
         <RangeInput
           class="plot-slider"
           max={to - from}
@@ -82,6 +90,7 @@ function SequenceView({ simulation, commands, ready }: RunViewProps): VNode | nu
           onInput={(elapsed) => seek(from + elapsed)}
         />
       </div>
+      <QuorumLock frame={frame} />
     </fieldset>
   );
 }

@@ -41,6 +41,20 @@ test('a running owner renews its reservation while the challenger waits', () => 
   expect(lanes[2]?.spans.at(-1)).toMatchObject({ tone: 'failed', from: reset + 7_000 });
 });
 
+test('a wait shorter than the renewal period is flagged, and the running owner’s renewal fails', () => {
+  const scenario = loadBuiltInScenario('scc-arbitration');
+  const parameters = { ...scenario.parameters, arbitrationReserveDelay: 1_000 };
+  const [usual, short] = [scenario, { ...scenario, parameters }].map(
+    (variant) => arbitrationSequencesOf(runTimedActions(planOf(variant), ['60.2s cut private']))[0],
+  );
+  expect([usual?.renewalNote?.tone, short?.renewalNote?.tone]).toEqual(['owner', 'pending']);
+  expect(short?.requests.filter(({ kind }) => kind !== 'renewal')).toMatchObject([
+    { kind: 'quorum-challenged', node: 'NODE2' },
+    { kind: 'quorum-reserved', node: 'NODE2' },
+    { kind: 'reservation-lost', node: 'NODE1' },
+  ]);
+});
+
 test.each(['power-off', 'hang'])(
   'after %s, the owner does not renew and loses the disk',
   (verb) => {

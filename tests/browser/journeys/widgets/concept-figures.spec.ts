@@ -127,7 +127,10 @@ test('The sequence view follows the text and moves the playback position', async
   const steps = page.locator('li:has([data-selects-state="scc-arbitration"])');
   await scrollToReadingLine(steps.first());
   await expect(disk).toHaveAttribute('data-tone', 'offline');
-  await expect(disk.locator('.padlock')).toBeVisible();
+  await expect(figure.locator(':is(.sliding-lock, .cursor-lock) .padlock:visible')).toHaveCount(1);
+  await expect(figure.locator('.quorum-lock')).toHaveAttribute('data-holder', 'none');
+  await expect(figure.locator('[data-request][data-reached="false"]')).toHaveCount(0);
+  await expect(figure.locator('[data-lane] [data-reached="false"]')).toHaveText(['', '', '']);
   await expect(figure.getByRole('slider')).toHaveCount(1);
   await scrollToReadingLine(steps.last());
   await expect(figure.locator('[data-request="quorum-reserve-refused"]')).toHaveAttribute(
@@ -135,6 +138,12 @@ test('The sequence view follows the text and moves the playback position', async
     'true',
   );
   await expect(disk).toContainText('NODE1');
+  await expect(figure.locator('.quorum-lock')).toHaveAttribute('data-holder', 'NODE1');
+  await figure.getByRole('slider').press('Home');
+  await expect(figure.locator('[data-request="quorum-reserve-refused"]')).toHaveAttribute(
+    'data-reached',
+    'false',
+  );
   await figure.getByRole('group', { name: 'Run' }).getByRole('button').last().click();
   await figure.getByRole('slider', { name: 'Position in the sequence' }).press('End');
   await expect(disk).toContainText('NODE2');
