@@ -117,6 +117,7 @@ test('A guess is marked on the timeline of its quiz’s run, but not of an inlin
   await page.goto('articles/high-availability-fundamentals/');
   const player = new PlayerDriver(page, 'one-server');
   const pin = player.root.locator('.time-line').getByText(/4.hours/);
+  await player.expectState({ ready: true });
   await page.locator('.predict .guess:visible').first().press('Enter');
   await page.locator('.predict .guess:visible').nth(1).press('Enter');
   await page.locator('.quiz-run').press('Enter');
