@@ -59,6 +59,26 @@ export function boxOf(
     : { ...box, y: box.y + offset };
 }
 
+/** Divides a drawing between its sites. A label is in a column's outer corner, or at the end of a row. */
+export function siteOf(
+  { direction, size, server }: OutcomeLayout,
+  index: number,
+  count: number,
+): { readonly box: Box; readonly labelTransform: string } {
+  if (direction === 'row') {
+    const [x, height] = [server.x - 7, size.height / count];
+    return {
+      box: { x, y: index * height, width: size.width - x, height: height - 1 },
+      labelTransform: `translate(${size.width - 13} ${(index + 0.5) * height}) rotate(90)`,
+    };
+  }
+  const [y, width] = [server.y - 19, size.width / count];
+  return {
+    box: { x: index * width + 2, y, width: width - 4, height: size.height - y - 1 },
+    labelTransform: `translate(${index === 0 ? 23 : size.width - 23} ${y + 14})`,
+  };
+}
+
 /** Returns the path of a wire. Its end is hidden behind the second box. */
 export function wireBetween({ direction }: OutcomeLayout, from: Box, to: Box): string {
   const right = from.x + from.width;
