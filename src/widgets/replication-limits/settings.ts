@@ -38,4 +38,12 @@ export const DIVERGENCE_SETTINGS = {
     'Shows the logs before or after an automatic repair. The default is "diverged".',
   ),
 };
-export type SweepSettings = SettingValues<typeof SWEEP_SETTINGS & typeof DIVERGENCE_SETTINGS>;
+export const REPLAY_LAG_SETTINGS = {
+  deletion: choiceSetting(
+    ['shown', 'hidden'],
+    'With "hidden", the figure omits the mailbox deletion, and shows only the queue and the activation time. The default is "shown".',
+  ),
+};
+export type SweepSettings = SettingValues<
+  typeof SWEEP_SETTINGS & typeof DIVERGENCE_SETTINGS & typeof REPLAY_LAG_SETTINGS
+>;
