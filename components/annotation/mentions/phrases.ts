@@ -41,6 +41,7 @@ const PHRASES: Readonly<Record<PartName, string>> = {
   'replay queue': 'replay queue(?: length)?',
   'copy status': 'copy status',
   duplicate: 'logs from before the deletion',
+  'duplicate database': 'duplicate database',
   mailboxes: '(?<=\\bdeletes? (?:a|the) )mailbox',
   'primary replica': 'primary replica',
   lease: 'lease(?: timeout)?',

@@ -68,6 +68,22 @@ test('suspending the copy stops the log stream, and logs accumulate on the sourc
   expect(mailboxesIn(logStreamAt('42h'))).toEqual(['Kim deleted', 'Kim deleted']);
 });
 
+test('a recovered mailbox is marked in the active database until replication resumes', () => {
+  const { logStreamAt } = run(
+    '1h purge-mailbox SG1',
+    '6h suspend-copy SG1',
+    '7h recover-mailbox SG1',
+    '12h resume-copy SG1',
+    '14h suspend-copy SG1',
+  );
+  const marksAt = (when: string) =>
+    logStreamAt(when).sides.map(({ database }) => database.mailboxes[0]?.isRecovered ?? false);
+  expect(mailboxesIn(logStreamAt('421m'))).toEqual(['Kim deleted', 'Kim']);
+  expect(mailboxesIn(logStreamAt('11h'))).toEqual(['Kim', 'Kim']);
+  expect(marksAt('11h')).toEqual([true, false]);
+  for (const when of ['13h', '15h']) expect(mailboxesIn(logStreamAt(when))).toEqual(['', '']);
+});
+
 test('with a replay lag of 0, a mailbox deletion is still not replayed until 50 more logs arrive', () => {
   const { logStreamAt } = runWith(
     { replayLagTime: 0 },
