@@ -42,9 +42,50 @@ test('CCR’s votes stay hidden until the text introduces the witness @desktop',
   await expect(player.locator('.quorum-row')).toHaveCSS('opacity', '0');
 });
 
+test('The replay lag figure withholds the deletion until the text reaches it @desktop', async ({
+  page,
+}) => {
+  await page.goto(SCR);
+  const figure = page.locator('#replay-lag [data-ready="true"]');
+  const paragraphs = page.locator('p:has([data-selects-state="replay-lag"])');
+  await scrollToReadingLine(paragraphs.first());
+  await expect(figure.locator('.case-verdict')).toHaveCount(1);
+  await figure.getByRole('slider').press('End');
+  await expect(figure.locator('[data-tone="failed"]')).toHaveCount(0);
+  await scrollToReadingLine(paragraphs.last());
+  await expect(figure.locator('.case-verdict')).toHaveCount(2);
+});
+
+for (const deviceTag of ['@desktop', '@phone'])
+  test(`Each step of the mailbox’s recovery has its own diagram ${deviceTag}`, async ({ page }) => {
+    await page.goto(SCR);
+    const player = page.locator('[data-simulation="scr"][data-ready="true"]');
+    const steps = page.locator('li:has([data-selects-state="scr"])');
+    const parts = ['.duplicate-disk', '.duplicate-disk[data-in-use]', '[data-recovered]'];
+    for (const [index, part] of parts.entries()) {
+      await scrollToReadingLine(steps.nth(index));
+      await expect(player.locator(part)).toBeVisible();
+      for (const later of parts.slice(index + 1)) await expect(player.locator(later)).toBeHidden();
+    }
+  });
+
+test('All five designs are drawn above the text, with the failed part marked @phone', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(SCR);
+  const cases = page.locator('#one-failure [data-ready="true"] .cases');
+  await scrollToReadingLine(page.locator('p:has([data-selects-state="one-failure"])').nth(1));
+  await expect(cases).toHaveAttribute('data-setting', 'database-disk');
+  await expect(cases.locator('[data-disk="failed"] .fault-mark:visible')).toHaveCount(5);
+  await expect(cases.locator('text:visible')).toHaveCount(0);
+  await expect(cases.getByRole('img').last()).toBeInViewport({ ratio: 0.99 });
+});
+
 for (const [width, height] of [
   [1024, 600],
   [1366, 650],
+  [1366, 768],
   [1280, 800],
 ] as const)
   test(`At ${width}×${height}, all five designs and their control are in view @desktop`, async ({
@@ -55,6 +96,7 @@ for (const [width, height] of [
     const figure = page.locator('#one-failure [data-ready="true"]');
     await scrollToReadingLine(page.locator('p:has([data-selects-state="one-failure"])').last());
     await expect(figure.locator('.cases')).toHaveAttribute('data-setting', 'mailbox-purged');
+    await expect(figure.getByRole('img')).toHaveCount(5);
     for (const part of ['.cases', '.segments'])
       await expect(figure.locator(part)).toBeInViewport({ ratio: 0.99 });
   });
