@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { SharedDiskState } from '#widgets/shared-disk/index.ts';
 import { Padlock } from '../../shared/design-picture/Padlock.tsx';
 
-const NODES = ['NODE1', 'NODE2'];
+export const NODES = ['NODE1', 'NODE2'];
 const PAGE_COUNT = 16;
 const ACTIVITIES = {
   off: 'No power',
@@ -11,7 +11,7 @@ const ACTIVITIES = {
   refused: 'Stays out',
 } as const;
 
-function activityOf(
+export function activityOf(
   { failure, writers, quorumHolder }: SharedDiskState,
   node: string,
 ): keyof typeof ACTIVITIES {

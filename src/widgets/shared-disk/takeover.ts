@@ -1,34 +1,46 @@
-// Three rules that a passive node could follow when the heartbeats stop, each tried on two failures.
-import { actionsOfScriptedRun, planOf, type Scenario } from '#model';
-import { narrateRun } from '#presentation';
+// The rules that a passive node could follow when the heartbeats stop, each tried on two failures.
+import { quorumThreshold, type Scenario } from '#model';
+import { runOf } from '../run-states.ts';
 import type { SharedDiskState, TakeoverFailure, TakeoverResults } from './shared-disk.ts';
 
-/** The built-in cluster in which only the private network carries heartbeats. */
-export const TAKEOVER_SCENARIO = 'scc-split';
+const FAILURES: readonly TakeoverFailure[] = ['power', 'network'];
+const POWER_OFF = ['0s power-off NODE1'];
+const SCC_ACTIONS = { power: POWER_OFF, network: ['0s cut private'] };
+const CCR_ACTIONS = { power: POWER_OFF, network: ['0s cut private', '0s cut NODE2.public'] };
 
-const ACTIONS = { power: '0s power-off NODE1', network: '0s cut private' } as const;
-
-/** The model always uses the quorum disk, so only that rule can be simulated. */
 function simulateArbitration(scenario: Scenario, failure: TakeoverFailure): SharedDiskState {
-  const plan = planOf(scenario);
-  const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, { do: [ACTIONS[failure]] }) });
+  const run = runOf(scenario, SCC_ACTIONS[failure]);
   const { owner, service } = run.frameAt(run.end);
   return { failure, writers: service === 'online' ? [owner] : [], quorumHolder: owner };
 }
 
-export function takeoverResultsOf(scenario: Scenario): TakeoverResults {
+function simulateVote(scenario: Scenario, failure: TakeoverFailure): SharedDiskState {
+  const run = runOf(scenario, CCR_ACTIONS[failure]);
+  const { owner, service, witness } = run.frameAt(run.end);
+  const { total } = quorumThreshold(run.worldAt(run.end));
+  const votes = { total, witnessHolder: witness?.lockingNode ?? null };
+  return { failure, writers: service === 'online' ? [owner] : [], votes };
+}
+
+/** The model always requires quorum, so the rules without it cannot be simulated. */
+export function takeoverResultsOf(builtIn: (name: string) => Scenario): TakeoverResults {
+  // In this cluster, only the private network carries heartbeats.
+  const scc = builtIn('scc-split');
+  const ccr = builtIn('ccr');
+  const withoutWitness: Scenario = { ...ccr, quorum: 'node-majority', witness: null };
+  const takeOver: readonly SharedDiskState[] = [
+    { failure: 'power', writers: ['NODE2'] },
+    { failure: 'network', writers: ['NODE1', 'NODE2'] },
+  ];
   return {
     wait: [
       { failure: 'power', writers: [] },
       { failure: 'network', writers: ['NODE1'] },
     ],
-    'take-over': [
-      { failure: 'power', writers: ['NODE2'] },
-      { failure: 'network', writers: ['NODE1', 'NODE2'] },
-    ],
-    'quorum-disk': [
-      simulateArbitration(scenario, 'power'),
-      simulateArbitration(scenario, 'network'),
-    ],
+    'take-over': takeOver,
+    'quorum-disk': FAILURES.map((failure) => simulateArbitration(scc, failure)),
+    'no-votes': takeOver.map((state) => ({ ...state, votes: { total: 0, witnessHolder: null } })),
+    'two-votes': FAILURES.map((failure) => simulateVote(withoutWitness, failure)),
+    'three-votes': FAILURES.map((failure) => simulateVote(ccr, failure)),
   };
 }

@@ -1,8 +1,8 @@
 import { adjustableFigure } from '../figure-settings.ts';
 import { PICTURE_CAPTION, captionOf, tableToMarkdown, type Widget } from '../widget.ts';
 import { SPLIT_BRAIN_NOTE, SPLIT_BRAIN_PANELS } from './split-brain-panels.ts';
-import { TAKEOVER_NOTE, TAKEOVER_QUESTION, takeoverTableOf } from './shared-disk.ts';
-import { TAKEOVER_SCENARIO, takeoverResultsOf } from './takeover.ts';
+import { TAKEOVER_QUESTION, takeoverDesignOf, takeoverTableOf } from './shared-disk.ts';
+import { takeoverResultsOf } from './takeover.ts';
 import { TAKEOVER_SETTINGS } from './settings.ts';
 
 export const SplitBrainIllustration = {
@@ -29,7 +29,8 @@ export const Takeover = {
   isInteractive: true,
   example: '<Takeover caption="Only one rule works in both cases." />',
   toMarkdown(usage, { builtIn }) {
-    const table = takeoverTableOf(takeoverResultsOf(builtIn(TAKEOVER_SCENARIO)));
-    return `**${TAKEOVER_QUESTION}** ${captionOf(usage)} ${TAKEOVER_NOTE}\n\n${tableToMarkdown(table)}`;
+    const design = takeoverDesignOf(usage.attributes['rule']);
+    const table = takeoverTableOf(takeoverResultsOf(builtIn), design);
+    return `**${TAKEOVER_QUESTION}** ${captionOf(usage)} ${design.note}\n\n${tableToMarkdown(table)}`;
   },
 } satisfies Widget;
