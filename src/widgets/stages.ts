@@ -1,6 +1,6 @@
 // What a widget supplies so that a walkthrough can show its procedures.
 import type { Scenario } from '#model';
-import type { DiagramParts, DisplayStatus } from '#presentation';
+import type { DiagramLayer, DiagramParts, DisplayStatus } from '#presentation';
 import type { InspectedCluster } from './checks.ts';
 
 /** The state that a walkthrough draws. Checks read the same state, so their output agrees with the diagram. */
@@ -9,6 +9,8 @@ export interface WalkthroughState extends InspectedCluster {
   readonly status?: { readonly tone: DisplayStatus; readonly headline: string };
   /** The `data-part` or `data-term` of each element to highlight. */
   readonly highlight?: DiagramParts;
+  /** The layers that the diagram leaves out. */
+  readonly withheld?: readonly DiagramLayer[];
 }
 
 /** The state after one step of a procedure. */

@@ -34,7 +34,8 @@ export function WalkthroughFigure({
   ...source
 }: WalkthroughFigureProps): VNode {
   const { state, phase, sentence } = useStep(id, source, initial);
-  const { frame, highlight = [] } = state;
+  const { frame, highlight = [], withheld } = state;
+  const costs = frame.copy && !withheld?.includes('risk') ? [riskOf(frame.copy)] : [];
   const area = useRef<HTMLDivElement>(null);
   const [hasTraffic, setHasTraffic] = useState(false);
   useEffect(() => {
@@ -46,8 +47,8 @@ export function WalkthroughFigure({
   );
   return (
     <FigureFrame id={id} name={title} class="walkthrough">
-      <StatusBand {...statusOf(state)} costs={frame.copy ? [riskOf(frame.copy)] : []} />
-      <div ref={area} class="diagram-area">
+      <StatusBand {...statusOf(state)} costs={costs} />
+      <div ref={area} class="diagram-area" data-withheld={withheld?.join(' ')}>
         <StepDiagram source={source} state={state} isLive isPlaying={phase === 'during'} />
       </div>
       <span data-first-frame-end hidden />

@@ -1,5 +1,6 @@
 // The model cannot enable LCR or change drive letters, and it activates a copy in one action. These
 // functions turn the nearest state of a run into the state that an administrator would see.
+import { describeCount } from '#model';
 import type { CopySideView, DiskView, StorageGroupCopyView } from '#presentation';
 import type { WalkthroughState } from '../stages.ts';
 
@@ -56,7 +57,20 @@ export const beforeEnabling: Change = (state) => {
   return withCopy(
     state,
     { status: 'Disabled' },
-    { link: 'ended', sides: [active, emptied(passive)] },
+    { link: 'absent', sides: [active, emptied(passive)] },
+  );
+};
+
+/** Turns the last instant of seeding into a copy that has yet to receive its first log. */
+export const beforeShipping: Change = (state) => {
+  const { copyQueueLength, logShipping } = copyOf(state);
+  const [active, passive] = logShipping.sides;
+  const statusText = `${describeCount(copyQueueLength, 'log')} behind`;
+  const database = { ...passive.database, statusText, tone: 'pending' } as const;
+  return withCopy(
+    state,
+    {},
+    { link: 'absent', transit: null, sides: [active, { ...passive, logs: [], database }] },
   );
 };
 

@@ -7,6 +7,7 @@ import {
   afterRestore,
   beforeEnabling,
   beforeMounting,
+  beforeShipping,
   copyingLastLog,
   copyOf,
   withLettersSwapped,
@@ -87,6 +88,24 @@ function firstSeeding(scenario: Scenario): Stage {
   return { ...state, precedingStates: () => precedingStates().with(0, notEnabled(scenario)) };
 }
 
+/** The layers that a reader who has not met log shipping does not need. */
+const SHIPPING_LAYERS = ['shipping', 'queues', 'risk'] as const;
+
+function simplified({ precedingStates, ...stage }: Stage, ...highlight: readonly string[]): Stage {
+  const view = { highlight, withheld: ['logs', ...SHIPPING_LAYERS] } as const;
+  const statesBefore = precedingStates && {
+    precedingStates: () => precedingStates().map((state) => ({ ...state, ...view })),
+  };
+  return { ...stage, ...view, ...statesBefore };
+}
+
+/** The new copy needs every log that was written during seeding. */
+const outOfDate = (scenario: Scenario): Stage => ({
+  ...beforeShipping(stateAfter(scenario, CREATION, 'seeding-ended')),
+  highlight: [DISK_F, 'L'],
+  withheld: SHIPPING_LAYERS,
+});
+
 /** Copying a log takes a second longer than filling one. */
 function fallingBehind(scenario: Scenario): Stage {
   const copyDurationPerLog = scenario.parameters.logGenerationPeriod + SECOND;
@@ -135,9 +154,12 @@ export const LCR_STAGES: StageSet = {
   detail: 'parts',
   stages: {
     'not-enabled': notEnabled,
+    'simple-empty': (scenario) => simplified(notEnabled(scenario), DISK_F, DISK_M),
     'log-path-set': (scenario) => ({ ...notEnabled(scenario), highlight: [DISK_M] }),
     'database-path-set': (scenario) => ({ ...notEnabled(scenario), highlight: [DISK_F] }),
     seeding: firstSeeding,
+    'simple-seeding': (scenario) => simplified(firstSeeding(scenario), DISK_F),
+    'simple-behind': outOfDate,
     seeded: (scenario) => stateAfter(scenario, CREATION, 'copy-in-step', SETTLING_TIME),
     'falling-behind': fallingBehind,
     'before-verifying': (scenario) => beforeSuspending(scenario, VERIFICATION),

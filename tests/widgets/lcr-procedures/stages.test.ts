@@ -29,6 +29,14 @@ test('enabling LCR seeds empty disks, with no earlier copy or suspension (TechNe
   expect(lettersOf(stage('not-enabled'))).toEqual(['active E:L:', 'spare F:M:']);
 });
 
+test('a new copy lacks the logs that were written during seeding, and has received none', () => {
+  const { copySeedDuration, logGenerationPeriod } = source.scenario.parameters;
+  const state = stage('simple-behind');
+  expect(copyOf(state).copyQueueLength).toBe(copySeedDuration / logGenerationPeriod);
+  expect(copyOf(state).logShipping).toMatchObject({ link: 'absent', transit: null });
+  expect(logNumbersOf(state, 1)).toEqual([]);
+});
+
 test.each(['seeded', 'verified', 'disk-failed', 'resumed', 'reseeded'])(
   'the copy is healthy and up to date at %s',
   (name) => {

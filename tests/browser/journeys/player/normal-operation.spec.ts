@@ -28,7 +28,7 @@ test('Pausing normal operation leaves the text in control @desktop', async ({ pa
   await player.locator('.play').click();
   await expect(player).toHaveAttribute('data-playing', 'false');
 
-  await scrollToReadingLine(page.locator('p:has([data-reveals="shipping"])'));
+  await scrollToReadingLine(page.locator('p:has([data-reveals~="shipping"])'));
   await expect(player).toHaveAttribute('data-withheld', 'queues risk transport');
   await expect(player).toHaveAttribute('data-playing', 'false');
   await player.locator('.play').press('Enter');

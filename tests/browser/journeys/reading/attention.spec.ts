@@ -70,7 +70,8 @@ test('The LCR diagram is built up and focused as the text introduces its parts @
   await test.step('scrolling back withholds the layer again', async () => {
     await scrollToReadingLine(paragraphRevealing(page, 'logs'));
     await expect(copyQueue).toHaveCSS('opacity', '0');
-    expect(await countLabels(diagram.locator('.late-write'))).toBe(1);
+    await scrollToReadingLine(page.locator('p:has([data-plays])').first());
+    await expect(player).toHaveAttribute('data-withheld', /logs shipping/);
   });
 
   await test.step('a failure reveals no layer that it does not name', async () => {

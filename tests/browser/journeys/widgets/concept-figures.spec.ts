@@ -205,6 +205,39 @@ test('A reader tries each takeover rule with the keyboard', async ({ page }) => 
   }
 });
 
+test('The CCR figure counts two votes, and then adds the witness @desktop', async ({ page }) => {
+  await page.goto('articles/cluster-continuous-replication/');
+  const figure = await readSection(page, 'quorum-and-the-file-share-witness', 'takeover');
+  for (const [rule, votesInEachCase, activeNodes] of [
+    ['no-votes', 0, 3],
+    ['two-votes', 2, 0],
+    ['three-votes', 3, 2],
+  ] as const) {
+    await scrollToReadingLine(page.locator(`p:has([data-do*="${rule}"])`).first());
+    await expect(figure.locator('.vote-badge')).toHaveCount(2 * votesInEachCase);
+    await expect(figure.locator('.sharing-node[data-activity="writing"]')).toHaveCount(activeNodes);
+  }
+});
+
+test('The passive copy is seeded and falls behind before the belt appears @desktop', async ({
+  page,
+}) => {
+  await page.goto(LCR);
+  const figure = await readSection(page, 'how-log-shipping-and-replay-work', 'first-seeding');
+  for (const [stage, tone, seeds] of [
+    ['simple-empty', 'offline', 0],
+    ['simple-seeding', 'pending', 1],
+    ['simple-behind', 'pending', 0],
+  ] as const) {
+    await scrollToReadingLine(page.locator(`.procedure-step[data-moment*="${stage}"]`));
+    await expect(figure.locator('[data-part="E-copy"]')).toHaveAttribute('data-tone', tone);
+    await expect(figure.locator('.shipping-link[data-link="seeding"]')).toHaveCount(seeds);
+    await expect(figure.locator('.shipping-link')).toHaveCount(seeds);
+  }
+  await scrollToReadingLine(page.locator('p:has([data-reveals~="shipping"])'));
+  await expect(page.locator('[data-simulation="lcr"] .shipping-link')).toBeInViewport();
+});
+
 test('A disputed verdict links to the note on its sources @desktop', async ({ page }) => {
   await page.goto('articles/single-copy-clusters/#one-failure');
   await page.locator('#one-failure [data-case="ccr"]').getByRole('link').press('Enter');
