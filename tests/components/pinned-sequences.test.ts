@@ -43,6 +43,17 @@ test.each([
   expect(pinnedBlocksOf(outline)).toEqual(expected);
 });
 
+test('a sequence starts at a cue for another pinned figure', () => {
+  const figure = (id: string): string =>
+    `<div class="scene-figure"><figure id="${id}" data-pinnable></figure></div>`;
+  const text = `<div class="scene-text">${BLOCKS['unknown']}${BLOCKS['cue']}</div>`;
+  const article = parse(
+    `<section class="with-stage"><div class="scene">${figure('elsewhere')}</div><div class="scene">${text}${figure('own')}</div></section>`,
+  );
+  markSequences(article);
+  expect(article.querySelectorAll('[data-below-figure]')).toHaveLength(2);
+});
+
 test('a pinned caption leaves out links and folded details', () => {
   const caption = '<figcaption>Text. <a>Table</a><details><p>Rates</p></details></figcaption>';
   const figure = `<div class="scene-figure"><figure id="own" data-pinnable>${caption}</figure></div>`;

@@ -39,8 +39,9 @@ export function findSequence(
   const position = figurePositionIn(scene, blocks);
   // The text above the opening quiz introduces both the figure and the question.
   const earliest = scene.matches('.opening > .has-opening-quiz:first-child') ? position : 0;
-  const firstCue = cuedIds.findIndex((ids, index) => index >= earliest && ids.includes(id));
-  if (firstCue === -1 || !pinnableIds.has(id)) return null;
+  if (!pinnableIds.has(id) || !cuedIds.slice(earliest).flat().includes(id)) return null;
+  const isPinnable = (ids: readonly string[]): boolean => ids.some((cued) => pinnableIds.has(cued));
+  const firstCue = cuedIds.findIndex((ids, index) => index >= earliest && isPinnable(ids));
   const hasTableFirst = blocks.slice(position, firstCue).some((block) => block.matches('.table'));
   const start = hasTableFirst ? firstCue : Math.min(position, firstCue);
   const procedure = blocks.findIndex(
@@ -48,7 +49,7 @@ export function findSequence(
   );
   const lastCue = cuedIds
     .slice(0, procedure === -1 ? undefined : procedure)
-    .findLastIndex((ids) => ids.some((cuedId) => pinnableIds.has(cuedId)));
+    .findLastIndex(isPinnable);
   if (lastCue < firstCue) return null;
   // A marker on its own line describes the next block.
   const described = lastCue + Number(blocks[lastCue]?.matches('span'));
