@@ -15,6 +15,7 @@ const PHRASES: Readonly<Record<PartName, string>> = {
   logs: 'log disk|transaction log|(?<=\\b(?:the|its|and|recent|old|remaining) )logs',
   disks: 'disks',
   'quorum disk': 'quorum disk|(?:SCSI )?reservation',
+  'disk lock': 'disk lock',
   array: '(?:shared )?(?:disk |storage )?array|shared storage',
   'storage path': 'storage (?:path|cable)',
   switch: '(?<=\\b(?:a|the|other|two|multiple|network) )switch(?:es)?',

@@ -102,6 +102,52 @@ test('The LCR diagram is built up and focused as the text introduces its parts @
   });
 });
 
+test('The SCC diagram opens complete, and is then built up from two servers and an array @desktop', async ({
+  page,
+}) => {
+  const player = await openPlayer(page);
+  const start = page.locator('p:has([data-hides])');
+  const lock = player.diagram.locator('[data-holds="data"] > .disk-lock');
+  const name = player.diagram.locator('.name-tag');
+  const parts = [lock, name, player.part('private'), player.part('Q')];
+  for (const part of parts) await expect(part).toHaveCSS('opacity', '1');
+
+  await test.step('the first paragraph has few labels, its headline and the start buttons', async () => {
+    await scrollToReadingLine(start);
+    for (const part of parts) await expect(part).toHaveCSS('opacity', '0');
+    expect(await countLabels(player.diagram)).toBeLessThanOrEqual(10);
+    const headline = await start.locator('[data-headline]').getAttribute('data-headline');
+    await expect(player.root.locator('.panel-prompt .headline')).toHaveText(headline ?? '');
+    await expect(player.root.locator('[data-start]').first()).toBeVisible();
+  });
+
+  await test.step('a part arrives with its paragraph, and leaves on the way back', async () => {
+    await scrollToReadingLine(paragraphRevealing(page, 'name'));
+    await expect(name).toHaveCSS('opacity', '1');
+    await scrollToReadingLine(paragraphRevealing(page, 'locks'));
+    await expect(name).toHaveCSS('opacity', '0');
+    await expect(lock).toHaveCSS('opacity', '1');
+  });
+
+  await test.step('the reader’s own failover shows every part that it uses', async () => {
+    await player.root.locator('[data-start]').first().click();
+    await player.expectEnding();
+    for (const part of parts) await expect(part).toHaveCSS('opacity', '1');
+  });
+
+  await test.step('a cut private network reveals neither Q nor Hub Transport', async () => {
+    const networks = new PlayerDriver(page, 'scc-heartbeat');
+    await scrollToReadingLine(networks.actionLink('cut private'));
+    await networks.expectState({ ready: true });
+    await networks.actionLink('cut private').press('Enter');
+    await networks.expectEnding();
+    await expect(networks.part('Q')).toHaveCSS('opacity', '0');
+    await expect(networks.diagram.locator('.hub-transport')).toHaveCSS('opacity', '0');
+    await scrollToReadingLine(paragraphRevealing(page, 'quorum'));
+    await expect(networks.part('Q')).toHaveCSS('opacity', '1');
+  });
+});
+
 test('A paragraph sets the focus without changing the time @desktop', async ({ page }) => {
   const player = await openPlayer(page);
   const diagram = player.root.locator('.cluster-diagram');

@@ -184,7 +184,9 @@ test('Play starts the first failure of the sequence and of the dependency graph'
     'data-reached',
     'true',
   );
-  const graph = await readSection(page, 'resources-groups-and-dependencies', 'scc-resources');
+  await page.goto(`${SCC}#scc-resources`);
+  const graph = page.locator('#scc-resources [data-ready="true"]');
+  await expect(graph).toHaveAttribute('data-owner', 'NODE1');
   await graph.locator('.play').click();
   await expect(graph).toHaveAttribute('data-owner', 'NODE2');
 });
