@@ -13,7 +13,7 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
     page,
   }) => {
     const player = await openStepsPlayer(page);
-    const parameter = page.getByTitle('Select a different value');
+    const parameter = page.getByRole('combobox', { name: /heartbeats/i });
     const box = await parameter.boundingBox();
     expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
     const detection = page.locator('.waterfall .length').first();
@@ -96,7 +96,7 @@ for (const overflowAnchor of ['auto', 'none'])
     await page
       .locator('html')
       .evaluate(({ style }, value) => style.setProperty('overflow-anchor', value), overflowAnchor);
-    const parameter = page.getByTitle('Select a different value');
+    const parameter = page.getByRole('combobox', { name: /heartbeats/i });
     const top = await centre(parameter);
     const offset = await page.evaluate(() => scrollY);
     await parameter.selectOption('20');

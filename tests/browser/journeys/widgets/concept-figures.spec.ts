@@ -155,6 +155,25 @@ test('The sequence view follows the text and moves the playback position', async
   await expectAccessible(page, '#scc-arbitration');
 });
 
+test('With a shorter wait, NODE2 takes the quorum disk from a running NODE1', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(SCC);
+  const figure = await readSection(page, 'arbitration-step-by-step', 'scc-arbitration');
+  // The experiment uses its own paragraph's run, whichever the reader played last.
+  await new PlayerDriver(page, 'scc-arbitration').actionLink('power-off NODE1').click();
+  await expect(figure).toHaveAttribute('data-owner', 'NODE2');
+  const wait = page.getByRole('combobox', { name: /bus reset/ });
+  await wait.focus();
+  await wait.selectOption('1000');
+  await expect(figure.locator('.sequence-note')).toHaveAttribute('data-tone', 'pending');
+  await expect(figure.locator('[data-request="reservation-lost"]')).toHaveAttribute(
+    'data-reached',
+    'true',
+  );
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await expect(figure.locator('.quorum-lock')).toHaveAttribute('data-holder', 'NODE1');
+});
+
 test('A reader crashes the Information Store beside the text on health checks', async ({
   page,
 }) => {
