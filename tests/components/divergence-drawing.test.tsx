@@ -10,7 +10,14 @@ test.each([
 ])(
   '$differing of $lost lost logs differ if isRepaired is $isRepaired',
   ({ lost, isRepaired, differing }) => {
-    render(<DivergenceDrawing picture={{ lost, depth: 10 }} isImmediate isRepaired={isRepaired} />);
+    render(
+      <DivergenceDrawing
+        picture={{ lost, depth: 10 }}
+        isImmediate
+        showsDeletion
+        isRepaired={isRepaired}
+      />,
+    );
     const count = (state: string): number =>
       document.querySelectorAll(`.log-pair[data-state="${state}"]`).length;
     expect(count('diverged') + count('applied')).toBe(differing);
