@@ -14,9 +14,14 @@ export function quorumReasonOf(
   events: readonly SimulationEvent[],
 ): Statement {
   const decision = lastOf(events, 'quorum-defended') ?? lastOf(events, 'quorum-taken');
-  return decision
-    ? { id: 'held-quorum', node: decision.subject, part: decision.values.disk }
-    : { id: 'kept-quorum', node: hostNodeOf(plan, world) };
+  if (!decision) return { id: 'kept-quorum', node: hostNodeOf(plan, world) };
+  const [node, part] = [decision.subject, decision.values.disk];
+  const contest = events.filter(({ id, subject }) => id < decision.id && subject === part);
+  const owner = lastOf(contest, 'reservation-lost')?.values.node;
+  const { arbitrationReserveDelay, reservationRenewalPeriod } = plan.scenario.parameters;
+  return owner && arbitrationReserveDelay < reservationRenewalPeriod
+    ? { id: 'beat-renewal', node, part, owner }
+    : { id: 'held-quorum', node, part };
 }
 
 /** Says why a network fault did not interrupt the service. */
