@@ -91,13 +91,12 @@ function firstSeeding(scenario: Scenario): Stage {
 /** The layers that a reader who has not met log shipping does not need. */
 const SHIPPING_LAYERS = ['shipping', 'queues', 'risk'] as const;
 
-function simplified({ precedingStates, ...stage }: Stage, ...highlight: readonly string[]): Stage {
-  const view = { highlight, withheld: ['logs', ...SHIPPING_LAYERS] } as const;
-  const statesBefore = precedingStates && {
-    precedingStates: () => precedingStates().map((state) => ({ ...state, ...view })),
-  };
-  return { ...stage, ...view, ...statesBefore };
-}
+/** A stage for an explanation, which is a picture and has no effect to play. */
+const simplified = ({ precedingStates: _, ...stage }: Stage, ...highlight: string[]): Stage => ({
+  ...stage,
+  highlight,
+  withheld: ['logs', ...SHIPPING_LAYERS],
+});
 
 /** The new copy needs every log that was written during seeding. */
 const outOfDate = (scenario: Scenario): Stage => ({
