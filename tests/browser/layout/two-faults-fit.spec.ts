@@ -20,7 +20,7 @@ for (const [article, id, failures, tag] of [
       page,
     }) => {
       await page.setViewportSize(viewport);
-      await page.goto(`articles/${article}/`);
+      await page.goto(`articles/${article}/#${id}`);
       const player = new PlayerDriver(page, id);
       await player.ready();
       for (const action of failures) {
