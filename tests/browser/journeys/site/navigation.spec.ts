@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { paragraphWithTerm } from '../../support/paragraphs.ts';
+import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -22,7 +22,7 @@ async function scrollHalfway(page: Page): Promise<void> {
 }
 
 async function checkPinnedSimulation(page: Page): Promise<void> {
-  await paragraphWithTerm(page, 'active-copy').evaluate((text) => text.scrollIntoView());
+  await scrollToReadingLine(page.locator('.prose p:has([data-selects-state="lcr"])').last());
   const status = page.locator('[data-simulation="lcr"] > .status');
   await expect(status).toBeInViewport();
   await expect.poll(() => topOf(status)).toBeGreaterThanOrEqual((await headerBottom(page)) - 1);
