@@ -36,7 +36,7 @@ for (const { path, id, key, tone, rows } of FIGURES) {
 test('CCR’s votes stay hidden until the text introduces the witness @desktop', async ({ page }) => {
   await page.goto(CCR);
   const player = page.locator('[data-simulation="ccr"][data-ready="true"]');
-  await scrollToReadingLine(paragraphWithTerm(page, 'file-share-witness'));
+  await scrollToReadingLine(page.locator('.waterfall li:has([data-chosen-focus="witness"])'));
   await expect(player.locator('.quorum-row')).toHaveCSS('opacity', '1');
   await scrollToReadingLine(paragraphWithTerm(page, 'log-shipping'));
   await expect(player.locator('.quorum-row')).toHaveCSS('opacity', '0');
