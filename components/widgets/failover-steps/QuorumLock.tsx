@@ -56,7 +56,7 @@ export function QuorumLock({ frame: { nodes, storage } }: { readonly frame: Fram
         <g
           class="sliding-lock"
           data-reservation={lock.state}
-          style={{ translate: `${SIDES[side]?.lock ?? OPEN_LOCK_X}px` }}
+          transform={`translate(${SIDES[side]?.lock ?? OPEN_LOCK_X})`}
         >
           <svg y="26" width="50" height="62">
             <Padlock isOpen={side < 0} />
