@@ -132,7 +132,7 @@ test('a link to a heading in a draft is kept, and a missing anchor is removed', 
     'draft.md': post('## Setup', 'draft: true\n'),
   });
   expect(read('one.md')).toContain('\n[a](/articles/draft/#setup) [b](/articles/two/)');
-  expect(problems).toEqual([expect.stringMatching(/warning: .*"draft"/)]);
+  expect(problems).toEqual([expect.stringMatching(/warning: .*\/articles\/draft\//s)]);
 });
 
 test('FTP links and links with an upper-case scheme are kept', () => {

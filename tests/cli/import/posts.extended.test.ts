@@ -18,7 +18,7 @@ test('Jekyll posts are imported with file name dates, Liquid tags, post links an
     },
     '_posts',
   );
-  expect(problems).toEqual([expect.stringMatching(/warning: .*draft.*"two"/)]);
+  expect(problems).toEqual([expect.stringMatching(/warning: .*draft.*\/articles\/two\//s)]);
   const text = read('quorum-basics/index.md');
   expect(text).toContain(
     "title: 'Quorum: basics'\ndescription: 'The first sentence.'\ndate: 2009-07-14\n",
