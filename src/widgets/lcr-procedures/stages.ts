@@ -92,8 +92,9 @@ function firstSeeding(scenario: Scenario): Stage {
 const SHIPPING_LAYERS = ['shipping', 'queues', 'risk'] as const;
 
 /** A stage for an explanation, which is a picture and has no effect to play. */
-const simplified = ({ precedingStates: _, ...stage }: Stage, ...highlight: string[]): Stage => ({
+const simplified = (stage: Stage, ...highlight: string[]): Stage => ({
   ...stage,
+  precedingStates: undefined,
   highlight,
   withheld: ['logs', ...SHIPPING_LAYERS],
 });
