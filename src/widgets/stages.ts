@@ -16,7 +16,7 @@ export interface WalkthroughState extends InspectedCluster {
 /** The state after one step of a procedure. */
 export interface Stage extends WalkthroughState {
   /** Returns the state before the step's command, and then any states on the way to this one. */
-  readonly precedingStates?: (() => readonly WalkthroughState[]) | undefined;
+  readonly precedingStates?: () => readonly WalkthroughState[];
 }
 
 /** Returns the text that a command prints. */

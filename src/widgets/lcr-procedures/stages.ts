@@ -92,12 +92,11 @@ function firstSeeding(scenario: Scenario): Stage {
 const SHIPPING_LAYERS = ['shipping', 'queues', 'risk'] as const;
 
 /** A stage for an explanation, which is a picture and has no effect to play. */
-const simplified = (stage: Stage, ...highlight: string[]): Stage => ({
-  ...stage,
-  precedingStates: undefined,
-  highlight,
-  withheld: ['logs', ...SHIPPING_LAYERS],
-});
+function simplified(stage: Stage, ...highlight: readonly string[]): Stage {
+  const picture = { ...stage, highlight, withheld: ['logs' as const, ...SHIPPING_LAYERS] };
+  delete picture.precedingStates;
+  return picture;
+}
 
 /** The new copy needs every log that was written during seeding. */
 const outOfDate = (scenario: Scenario): Stage => ({
