@@ -33,7 +33,7 @@ export function ResultText({
 }: ResultTextProps): VNode {
   return (
     <>
-      <b>
+      <b class="result-summary">
         <ResultIcon category={category} />
         {summary}
       </b>

@@ -65,8 +65,8 @@ export function Disk({ disk, note, filled, children }: DiskProps): VNode {
           <rect y={percent(1 - level)} width="100%" height={percent(level)} />
         </svg>
       )}
-      <b>{disk.label ?? (letter ? `${letter} ${capitalised(holds)}` : 'Disk')}</b>{' '}
-      <i>{problem ? <Label full={problem[0]} short={problem[1]} /> : note}</i>
+      <b class="disk-name">{disk.label ?? (letter ? `${letter} ${capitalised(holds)}` : 'Disk')}</b>{' '}
+      <i class="disk-state">{problem ? <Label full={problem[0]} short={problem[1]} /> : note}</i>
       {children}
     </Part>
   );
