@@ -1,6 +1,7 @@
 // The conventions that these rules enforce are in the Styles section of docs/architecture.md.
 import stylelint from 'stylelint';
 import { cascadeLayers } from '#styles/cascade-layers.ts';
+import { HAS_NEEDS_CLASS, hasNeedsClass } from './tools/has-selector-rule.ts';
 
 const REQUIRE_LAYER = 'project/require-layer';
 
@@ -32,11 +33,12 @@ const COMMON_SIBLING = /(?:^&?|(?:^|[\s>(])(?:[a-z]\w*|\*))\s*[+~]\s*(?:div|span
 /** @type {import('stylelint').Config} */
 export default {
   extends: 'stylelint-config-recommended',
-  plugins: [stylelint.createPlugin(REQUIRE_LAYER, requireLayer)],
+  plugins: [stylelint.createPlugin(REQUIRE_LAYER, requireLayer), hasNeedsClass],
   reportDescriptionlessDisables: true,
   reportNeedlessDisables: true,
   rules: {
     [REQUIRE_LAYER]: true,
+    [HAS_NEEDS_CLASS]: true,
     'selector-disallowed-list': [
       [REPEATED_PART, COMMON_SIBLING],
       {

@@ -17,6 +17,10 @@ test.each([
   ['.a span ~ span { top: 0 }', 'selector-disallowed-list'],
   ['.a > * + * { top: 0 }', 'selector-disallowed-list'],
   ['div { + div { top: 0 } }', 'selector-disallowed-list'],
+  ['.a:has(.b) > * { top: 0 }', 'project/has-needs-class'],
+  ['.a:has(.b) :is(.c, span) { top: 0 }', 'project/has-needs-class'],
+  ['.a:has(.b) { @media print { > :not(.c) { top: 0 } } }', 'project/has-needs-class'],
+  ['b:not(.a:has(.b) *) { top: 0 }', 'project/has-needs-class'],
   ['.a { top: 0 !important }', 'declaration-no-important'],
   ['.a { top: 0 } .a { top: 0 }', 'no-duplicate-selectors'],
   ['@media (width < 50em) { .a { top: 0 } }', 'media-feature-name-disallowed-list'],
@@ -39,6 +43,11 @@ test('Stylelint accepts tokens, named breakpoints and siblings with a class', as
   const rule =
     '.a.a-b, .a + div, div + div.a { z-index: var(--z-bar); font: var(--text-s) / 1rem serif }';
   expect(await brokenRules(`@layer components { @media (--stage) { ${rule} } }`)).toEqual([]);
+});
+
+test('Stylelint accepts :has() on the styled element, or before a class', async () => {
+  const rule = '.a > b:has(+ i) { top: 0 } .a:has(.b) :is(.c, li) { &::before { top: 0 } }';
+  expect(await brokenRules(`@layer components { ${rule} }`)).toEqual([]);
 });
 
 test('breakpoint names are replaced in nested and combined media queries', () => {
