@@ -12,14 +12,23 @@ export const valuesIn = (block: Element | null): readonly string[] =>
 export const subjectsOf = (block: Element | null): readonly string[] =>
   block?.getAttribute('data-subjects')?.split(',') ?? [];
 
+let markers: readonly HTMLElement[] | null = null;
+
+/** Searching the page at every cue would slow scrolling, so it is done once the page has loaded. */
+function layerMarkers(): readonly HTMLElement[] {
+  if (markers?.every(({ isConnected }) => isConnected)) return markers;
+  const found = [...document.querySelectorAll<HTMLElement>('[data-reveals], [data-hides]')];
+  if (document.readyState !== 'loading') markers = found;
+  return found;
+}
+
 /** Returns the markers that reveal or hide layers, up to and including a block. */
 function layerMarkersUpTo(block: Element | null): readonly HTMLElement[] {
   if (!block) return [];
   // A scene's own cue is at its start, so the markers inside it are still ahead.
   const isReached = (marker: Element): boolean =>
     block.contains(marker) ? !block.matches('.scene') : follows(block, marker);
-  const markers = document.querySelectorAll<HTMLElement>('[data-reveals], [data-hides]');
-  return [...markers].filter(isReached);
+  return layerMarkers().filter(isReached);
 }
 
 /** Returns the layers that the text has revealed up to and including a block. */
