@@ -45,6 +45,9 @@ const SCROLLING_METRICS: Metrics<keyof ScrollingResults> = [
   ['phoneSwipeTime', 'phone: scrolling to the end by touch', 'ms'],
   ['phoneLoadTime', 'phone: loading', 'ms'],
   ['phoneLayoutShift', 'phone: layout shift while loading', ''],
+  ['laptopHeight', 'laptop: length of the page', 'px'],
+  ['phoneHeight', 'phone: length of the page', 'px'],
+  ['figures', 'interactive figures', ''],
 ];
 
 function exitWithError(message: string): never {
