@@ -24,7 +24,7 @@ test('With reduced motion the player shows all key moments and the ending at onc
   const { captions } = expected.narratedRun.timeline;
   for (const [index, { text }] of captions.entries()) {
     await player.button(index === 0 ? 'Replay' : 'Next step').press('Enter');
-    await expect(player.sentence).toHaveText(text);
+    await expect(player.sentence).toHaveText(`${text} Why?`);
     await player.expectState({ playing: false });
   }
   await player.expectState({ phase: 'done', service: 'online', owner: 'NODE2' });

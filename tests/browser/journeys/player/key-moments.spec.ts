@@ -211,7 +211,7 @@ test('Selecting a key moment explains it, and "Explain each step" walks through 
   await player.explainEachStep();
   await expect(player.root.locator(':focus')).toHaveCount(1);
   for (const { text } of expected.narratedRun.timeline.captions) {
-    await expect(player.sentence).toHaveText(text);
+    await expect(player.sentence).toHaveText(`${text} Why?`);
     await player.button('Next step').press('Enter');
   }
   await player.expectEnding('restored');
