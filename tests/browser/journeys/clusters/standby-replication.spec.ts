@@ -1,6 +1,8 @@
 import { PlayerDriver } from '../../support/player.ts';
 import { expectUsable } from '../../support/layout.ts';
+import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
+import { PINNED_PHONE } from '../../support/windows.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -29,3 +31,25 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await expect(diagram.locator('.usable-count')).toContainText('4,560');
     await expectStableLayout();
   });
+
+test('A pinned status band has room for its state, and says in words that it omits a loss @phone', async ({
+  page,
+}) => {
+  await page.setViewportSize(PINNED_PHONE);
+  await page.goto('articles/standby-continuous-replication/');
+  const band = page.locator('[data-follows-text] .status');
+  const steps = page.locator('.waterfall').first().locator('> [data-moment]');
+  await scrollToReadingLine(steps.nth(2));
+  await expect(band).toHaveAttribute('data-tone', 'pending');
+  const lines = await band
+    .locator('.glyph + p b')
+    .evaluate(
+      (state) => state.clientHeight / Number.parseFloat(getComputedStyle(state).lineHeight),
+    );
+  expect(Math.round(lines)).toBe(1);
+  const action = page.locator('.do[data-try="with-force"]');
+  await scrollToReadingLine(action);
+  await action.press('Enter');
+  await expect(band.locator('.cost.data small')).toBeHidden();
+  await expect(band.locator('.cost.data .if-narrow')).toBeVisible();
+});
