@@ -94,7 +94,7 @@ function Narration(player: SplitBrainPlayer): VNode {
       }
     >
       <p>
-        <span class="event-reason">{latest?.why}</span>{' '}
+        {latest?.why}{' '}
         <span class="visually-hidden">{describeServingNodes(servingAt(elapsed))}.</span>
       </p>
     </PanelMessage>

@@ -25,6 +25,7 @@ for (const [width, height, tags] of [
       await expectFit();
       await widget.locator('.guess').first().click();
       await expect(widget.locator('[data-repairs]')).toBeVisible();
+      await expect(widget.locator('.headline + p')).toBeInViewport({ ratio: 0.99 });
       await expectFit();
       await expect(widget.locator('.controls')).toBeInViewport({ ratio: 0.99 });
     });
