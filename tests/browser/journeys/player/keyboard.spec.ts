@@ -110,6 +110,20 @@ test('The focus indicator is visible at every tab stop in an article @desktop', 
   expectFocusAlwaysVisible(stops);
 });
 
+test('The focus ring of a plug at the edge of its diagram is whole @desktop', async ({ page }) => {
+  await page.goto('articles/cluster-continuous-replication/');
+  const plug = page.locator('[data-ready="true"] .power-plug').first();
+  await page.keyboard.press('Tab');
+  await plug.focus();
+  const room = await plug.evaluate((element) => {
+    const { outlineOffset, outlineWidth } = getComputedStyle(element);
+    const edge = element.closest('.cluster-diagram')?.getBoundingClientRect().left ?? Infinity;
+    const ring = Number.parseFloat(outlineOffset) + Number.parseFloat(outlineWidth);
+    return element.getBoundingClientRect().left - ring - edge;
+  });
+  expect(room).toBeGreaterThan(-0.5);
+});
+
 test('The skip link reaches the sources, and a source links back to its footnote reference @desktop', async ({
   page,
 }) => {
