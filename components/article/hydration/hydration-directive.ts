@@ -7,8 +7,9 @@ import { followFragment } from '../../browser/url-fragment.ts';
 
 /**
  * The `client:wanted` directive. It hydrates a page's opening figure at once, and any other island
- * when it nears the viewport or when an action link or the URL targets it. Their code downloads
- * at the first scroll, so that it neither delays the opening figure nor keeps the reader waiting.
+ * when it or one of its editable parameters nears the viewport, or when an action link or the URL
+ * targets it. Their code downloads at the first scroll, so that it neither delays the opening figure
+ * nor keeps the reader waiting.
  */
 const hydrateOnDemand: ClientDirective = (load, _options, element) => {
   const { simulation, widget } = element.querySelector<HTMLElement>(FIGURE_ROOT)?.dataset ?? {};
@@ -31,6 +32,12 @@ const hydrateOnDemand: ClientDirective = (load, _options, element) => {
   );
   // A player that failure frames replace has no box, but its figure has.
   for (const child of element.children) observer.observe(child.closest('[data-replaced]') ?? child);
+  const observeParameters = (): void => {
+    const parameters = `[data-editable-parameter][data-figure-id="${CSS.escape(id)}"]`;
+    for (const link of document.querySelectorAll(parameters)) observer.observe(link);
+  };
+  observeParameters();
+  document.addEventListener('DOMContentLoaded', observeParameters);
   element.addEventListener('astro:hydration-error', () => {
     showLoadError(element);
     markFigureUnavailable(id);

@@ -37,3 +37,12 @@ test('A later figure downloads at the first scroll, long before the reader arriv
   await page.mouse.wheel(0, 100);
   await expect.poll(hasDownloaded).toBe(true);
 });
+
+test('A parameter becomes a control even if its figure has never been in view @phone', async ({
+  page,
+}) => {
+  await page.goto('articles/votes/');
+  const parameter = page.locator('.parameter[data-figure-id="three-nodes"][data-choices]');
+  await parameter.evaluate((link) => link.scrollIntoView());
+  await expect(page.getByRole('combobox', { name: /heartbeats/i })).toBeInViewport();
+});
