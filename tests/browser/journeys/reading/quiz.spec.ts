@@ -127,3 +127,16 @@ test('A guess is marked on the timeline of its quiz’s run, but not of an inlin
   await expect(player.ending).toBeVisible();
   await expect(pin).toHaveCount(0);
 });
+
+for (const device of ['@desktop', '@phone'])
+  test(`"See why" leads to the paragraph that its figure shows ${device}`, async ({ page }) => {
+    await page.goto('articles/local-continuous-replication/');
+    await new PlayerDriver(page, 'lcr').ready();
+    const quiz = page.locator('.predict').first();
+    await quiz.locator('.guess').first().click();
+    await quiz.locator('.quiz-result > a').press('Enter');
+    const paragraph = page.locator('p:has([data-selects-state="one-change"])').first();
+    await expect(paragraph).toHaveAttribute('data-now');
+    await expectUncovered(paragraph);
+    await expect(page.locator('#one-change[data-follows-text]')).toBeInViewport();
+  });

@@ -1,0 +1,18 @@
+import type { HTMLElement } from 'node-html-parser';
+
+/**
+ * Points each quiz's "See why" at the first paragraph about its figure, if there is one. A figure on
+ * stage has no place of its own in the text.
+ */
+export function linkExplanations(article: HTMLElement): void {
+  for (const link of article.querySelectorAll('.quiz-result > a')) {
+    const figure = link.getAttribute('href')?.slice(1);
+    const paragraph = article
+      .querySelectorAll('[data-selects-state]')
+      .find((marker) => marker.getAttribute('data-selects-state') === figure)
+      ?.closest('li, p');
+    if (!paragraph) continue;
+    paragraph.setAttribute('id', paragraph.id || `about-${figure}`);
+    link.setAttribute('href', `#${paragraph.id}`);
+  }
+}
