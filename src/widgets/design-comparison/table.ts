@@ -3,7 +3,6 @@ import {
   describeDuration,
   endOf,
   HOUR,
-  MINUTE,
   planOf,
   runTry,
   describeRoughly,
@@ -34,9 +33,9 @@ import type {
   ComparisonTable,
 } from './types.ts';
 
-/** Formats a duration compactly for a table cell: `45 s`, `12 min`, `4 h 10 min`. Hours match the player. */
+/** Formats a duration for a table cell: `1 min 28 s`, `12 min`, `4 h 10 min`. Hours match the player. */
 const formatShortDuration = (duration: Milliseconds): string =>
-  duration < HOUR ? describeRoughly(duration, MINUTE) : describeDuration(duration);
+  duration < HOUR ? describeRoughly(duration) : describeDuration(duration);
 
 /** True if an action repairs hardware. Restoring power counts only if the power had failed. */
 function isRepair({ action: { verb } }: TimedAction, fault: TimedAction | undefined): boolean {

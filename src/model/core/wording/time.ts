@@ -20,10 +20,10 @@ export function describeDuration(duration: Milliseconds): string {
 export const describeDurationIn = (unit: Milliseconds, duration: Milliseconds): string =>
   describeDuration(Math.round(duration / unit) * unit);
 
-/** Formats an estimate: in whole seconds, or in whole minutes from `minutesFrom` on. */
-export const describeRoughly = (duration: Milliseconds, minutesFrom = 10 * MINUTE): string =>
+/** Formats an estimate: in whole seconds, or in whole minutes from five minutes on. */
+export const describeRoughly = (duration: Milliseconds): string =>
   describeDurationIn(
-    duration < minutesFrom ? SECOND : MINUTE,
+    duration < 5 * MINUTE ? SECOND : MINUTE,
     duration > 0 ? Math.max(SECOND, duration) : 0,
   );
 

@@ -41,9 +41,7 @@ export function labelOf(
 
 /** Rounds a time that rests on assumed waits, so that it does not look exact. */
 export const describeEstimate = (time: Milliseconds): string =>
-  time < 3 * HOUR
-    ? describeRoughly(Math.max(1, time), 5 * MINUTE)
-    : describeDurationIn(10 * MINUTE, time);
+  time < 3 * HOUR ? describeRoughly(Math.max(1, time)) : describeDurationIn(10 * MINUTE, time);
 
 function withLoss(time: string, loss: Partial<DataAmount>, otherwise = ''): string {
   const lost = describeData(loss, 'change');

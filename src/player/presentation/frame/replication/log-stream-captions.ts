@@ -7,8 +7,6 @@ import {
   activeCopyHostOf,
   describeAge,
   describeRoughly,
-  MINUTE,
-  SECOND,
   type ReplicationState,
   type Instant,
   type Milliseconds,
@@ -30,10 +28,6 @@ interface LogStreamSummary extends Pick<
   readonly loss: string;
 }
 
-/** Formats a duration in whole minutes, or in whole seconds below one minute. */
-export const describeRoundedDuration = (left: Milliseconds): string =>
-  describeRoughly(left < MINUTE ? Math.ceil(left / SECOND) * SECOND : left, MINUTE);
-
 /** Returns the caption for the diagram of logs that are waiting for replay on the standby. */
 export function describeLogStream(
   context: PassiveCopyContext,
@@ -47,7 +41,7 @@ export function describeLogStream(
   const standby = diagramNameOf(plan, passiveCopyHostOf(context).id);
   const waitingLogsText = describeCount(waiting, 'log');
   const describeReplayTime = (count: number): string =>
-    describeRoundedDuration(count * plan.scenario.parameters.recoveryDurationPerLog);
+    describeRoughly(count * plan.scenario.parameters.recoveryDurationPerLog);
   const replayTime = describeReplayTime(waiting);
   if (state === 'activating')
     return `${source} is replaying ${waitingLogsText}: ${replayTime} left`;
@@ -66,7 +60,7 @@ export function describeLogStream(
     const when =
       isByCount && logsUntilReplay > 0
         ? `after ${describeCount(logsUntilReplay, 'more log')} ${logsUntilReplay === 1 ? 'is' : 'are'} written`
-        : `in ${describeRoundedDuration(timeUntilReplay)}`;
+        : `in ${describeRoughly(timeUntilReplay)}`;
     return `The standby copy will replay the deletion ${when}`;
   }
   if (purges.length > 0) return 'The permanently deleted mailbox exists only in a backup';
@@ -75,8 +69,8 @@ export function describeLogStream(
       ? `Log replay on ${standby} has stopped`
       : `${describeCount(uncopiedLogs, 'log')} not yet copied from ${source}`;
   return isByCount
-    ? `Minimum replay lag on ${standby}: ${waitingLogsText} (${describeRoundedDuration(lag)})`
-    : `Replay lag on ${standby}: ${describeRoundedDuration(lag)} (${waitingLogsText})`;
+    ? `Minimum replay lag on ${standby}: ${waitingLogsText} (${describeRoughly(lag)})`
+    : `Replay lag on ${standby}: ${describeRoughly(lag)} (${waitingLogsText})`;
 }
 
 export const describeCopyAge = (age: Milliseconds): string => `${describeAge(age)} behind`;
