@@ -55,7 +55,11 @@ test.each([
   const { container } = render(
     <InstallWizard
       referenceScenario={loadScenario('set-up')}
-      wizardState={{ page: 3, refused: [], answers: { address: '10.0.0.50', ...answers } }}
+      wizardState={{
+        ...INITIAL_WIZARD_STATE,
+        page: 3,
+        answers: { address: '10.0.0.50', ...answers },
+      }}
       error=""
       navigate={() => undefined}
       goLive={() => undefined}
@@ -70,7 +74,7 @@ test('a rejection distinguishes between options that have the same label', () =>
   const { container } = render(
     <InstallWizard
       referenceScenario={loadScenario('set-up')}
-      wizardState={{ page: 0, answers, refused: ['networks/unused'] }}
+      wizardState={{ ...INITIAL_WIZARD_STATE, answers, pendingRejections: { networks: 'unused' } }}
       error=""
       navigate={() => undefined}
       goLive={() => undefined}

@@ -81,7 +81,8 @@ function useInstalledCluster(id: string) {
     replaceUrlFragment(next ? `#built=${encodeConfiguration(next.current)}` : '');
     setState({ built: next, error: '' });
   };
-  return { built, build, error, ready };
+  const dismissError = (): void => setState(NO_CLUSTER);
+  return { built, build, error, dismissError, ready };
 }
 
 interface InstalledClusterPlayerProps {
@@ -163,7 +164,7 @@ function useWizardState(): [WizardState, (wizardState: WizardState) => void] {
 function SetUp({ id, scenario }: SetUpProps): VNode {
   const referenceScenario = useMemo(() => unpackScenario(scenario), [scenario]);
   const [wizardState, navigate] = useWizardState();
-  const { built, build, error, ready } = useInstalledCluster(id);
+  const { built, build, error, dismissError, ready } = useInstalledCluster(id);
   if (built)
     return (
       <InstalledClusterPlayer
@@ -193,7 +194,11 @@ function SetUp({ id, scenario }: SetUpProps): VNode {
       <InstallWizard
         referenceScenario={referenceScenario}
         wizardState={wizardState}
-        navigate={navigate}
+        navigate={(next) => {
+          // Within a page, removing the message would move the options.
+          if (next.page !== wizardState.page) dismissError();
+          navigate(next);
+        }}
         goLive={() => {
           const answers = configurationOf(wizardState);
           build({ original: answers, current: answers });

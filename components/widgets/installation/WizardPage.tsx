@@ -9,7 +9,7 @@ import {
   isPageComplete,
   missingAnswerMessage,
   networkNameError,
-  rejectionReasonFor,
+  rejectionOf,
   availableOptionsOf,
   changeWizardPage,
   setTextField,
@@ -84,35 +84,26 @@ function QuestionField({
   wizardState,
   navigate,
 }: QuestionFieldProps): VNode {
-  // The browser checks a clicked radio button even if the option is rejected, so every click forces
-  // a render.
-  const [, forceRender] = useState(0);
   const { question, prompt } = wizardQuestion;
-  const { answers, refused } = wizardState;
+  const { answers } = wizardState;
   const isMissing = showsErrors && answers[question] === undefined;
   const messagesId = useId();
-  const options = availableOptionsOf(wizardQuestion, answers).map((option) => ({
-    option,
-    error: refused.includes(`${question}/${option.value}`)
-      ? rejectionReasonFor(wizardState, wizardQuestion, option)
-      : '',
-  }));
+  const rejection = rejectionOf(wizardState, wizardQuestion);
+  const rejectedValue = rejection?.option.value;
   return (
     <fieldset class="question" data-invalid={isMissing}>
       <legend>{prompt}</legend>
-      {options.map(({ option, error }) => (
-        <label key={option.value} class="answer" data-refused={error !== ''}>
+      {availableOptionsOf(wizardQuestion, answers).map((option) => (
+        <label key={option.value} class="answer" data-refused={option.value === rejectedValue}>
           <input
             type="radio"
             name={question}
             value={option.value}
             required
-            aria-describedby={isMissing || error ? messagesId : undefined}
+            aria-describedby={isMissing || option.value === rejectedValue ? messagesId : undefined}
             checked={answers[question] === option.value}
-            onChange={() => {
-              navigate(selectOption(wizardState, wizardQuestion, option));
-              forceRender((times) => times + 1);
-            }}
+            // Choosing the current answer again dismisses a rejection, but fires no change event.
+            onClick={() => navigate(selectOption(wizardState, wizardQuestion, option))}
           />
           <span>
             <b>{option.label}</b> ({option.detail})
@@ -125,16 +116,13 @@ function QuestionField({
             <b>{missingAnswerMessage(wizardState, wizardQuestion)}</b>
           </p>
         )}
-        {options.map(
-          ({ option, error }) =>
-            error && (
-              <p key={option.value} class="error">
-                <b>
-                  You cannot continue with “{option.label} ({option.detail})”.
-                </b>{' '}
-                {error} {inadvisableNoteOf(option)}
-              </p>
-            ),
+        {rejection && (
+          <p key={rejectedValue} class="error">
+            <b>
+              You cannot continue with “{rejection.option.label} ({rejection.option.detail})”.
+            </b>{' '}
+            {rejection.reason} {inadvisableNoteOf(rejection.option)}
+          </p>
         )}
       </div>
     </fieldset>

@@ -18,7 +18,7 @@ export {
   selectOption,
   isPageComplete,
   missingAnswerMessage,
-  rejectionReasonFor,
+  rejectionOf,
   restoreWizardState,
   currentStepOf,
   changeWizardPage,

@@ -20,6 +20,8 @@ export interface WizardState {
   readonly answers: Readonly<Record<string, string>>;
   /** The options that the reader tried and the wizard rejected, as `question/value` strings. */
   readonly refused: readonly string[];
+  /** For each question on this page whose latest choice was rejected, the value of that choice. */
+  readonly pendingRejections: Readonly<Record<string, string>>;
 }
 
 const COMPLETION_PAGE: number = WIZARD_STEPS.length;
@@ -29,6 +31,7 @@ export const INITIAL_WIZARD_STATE: WizardState = {
   page: 0,
   answers: { name: DOCUMENTED_CONFIGURATION.name, address: DOCUMENTED_CONFIGURATION.address },
   refused: [],
+  pendingRejections: {},
 };
 
 /** Returns the current step, or undefined on the completion page. */
@@ -48,7 +51,7 @@ export function configurationOf({ answers }: WizardState): InstallConfiguration 
 }
 
 /** Returns the reason that an option is rejected, or an empty string if it is accepted. */
-export function rejectionReasonFor(
+function rejectionReasonFor(
   { answers }: WizardState,
   { question }: WizardQuestion,
   option: WizardOption,
@@ -59,12 +62,21 @@ export function rejectionReasonFor(
     : '';
 }
 
+/** Returns the reader's latest choice for a question, if it was rejected and is still invalid. */
+export function rejectionOf(
+  wizard: WizardState,
+  wizardQuestion: WizardQuestion,
+): { readonly option: WizardOption; readonly reason: string } | undefined {
+  const option = availableOptionsOf(wizardQuestion, wizard.answers).find(
+    ({ value }) => value === wizard.pendingRejections[wizardQuestion.question],
+  );
+  const reason = option && rejectionReasonFor(wizard, wizardQuestion, option);
+  return reason ? { option, reason } : undefined;
+}
+
 /** Returns the message for a question that is unanswered when the reader tries to continue. */
 export function missingAnswerMessage(wizard: WizardState, wizardQuestion: WizardQuestion): string {
-  const isRejected = (option: WizardOption): boolean =>
-    wizard.refused.includes(`${wizardQuestion.question}/${option.value}`) &&
-    rejectionReasonFor(wizard, wizardQuestion, option) !== '';
-  return wizardQuestion.options.some(isRejected)
+  return rejectionOf(wizard, wizardQuestion)
     ? 'Select a different option to continue.'
     : 'Select an option to continue.';
 }
@@ -78,16 +90,17 @@ export function selectOption(
   const { answers, refused } = wizard;
   const { question } = wizardQuestion;
   const { value } = option;
-  if (rejectionReasonFor(wizard, wizardQuestion, option)) {
-    const rejectionKey = `${question}/${value}`;
-    return refused.includes(rejectionKey)
-      ? wizard
-      : { ...wizard, refused: [...refused, rejectionKey] };
-  }
+  const { [question]: _, ...pendingRejections } = wizard.pendingRejections;
+  if (rejectionReasonFor(wizard, wizardQuestion, option))
+    return {
+      ...wizard,
+      refused: [...new Set([...refused, `${question}/${value}`])],
+      pendingRejections: { ...pendingRejections, [question]: value },
+    };
   const newAnswers: Record<string, string> = { ...answers, [question]: value };
   // Clears the database path if it is no longer valid, so that it is asked for again.
   if (databaseDriveError(newAnswers)) delete newAnswers['path'];
-  return { ...wizard, answers: newAnswers };
+  return { ...wizard, answers: newAnswers, pendingRejections };
 }
 
 /** Sets the mailbox server's network name or IP address without validating it. */
@@ -116,9 +129,9 @@ export function isPageComplete(wizard: WizardState): boolean {
 /** Moves one page forward or back. Going back from the review page discards its answer. */
 export function changeWizardPage(wizard: WizardState, direction: 1 | -1): WizardState {
   const page = Math.max(0, wizard.page + direction);
-  if (page !== COMPLETION_PAGE) return { ...wizard, page };
+  if (page !== COMPLETION_PAGE) return { ...wizard, page, pendingRejections: {} };
   const { disks: _, ...answers } = wizard.answers;
-  return { ...wizard, page, answers };
+  return { ...wizard, page, answers, pendingRejections: {} };
 }
 
 /** Completes the five steps, using the documented value for each unanswered question. */
@@ -136,7 +149,7 @@ export function completeRemainingSteps(wizard: WizardState): WizardState {
     );
     answers[question] ??= documented ?? acceptedOptions[0]?.value ?? '';
   }
-  return { ...wizard, answers, page: COMPLETION_PAGE };
+  return { ...wizard, answers, page: COMPLETION_PAGE, pendingRejections: {} };
 }
 
 /** Restores a saved state, or returns the initial state if the saved one is invalid. */
@@ -156,6 +169,6 @@ export function restoreWizardState(saved: unknown): WizardState {
       ),
     );
   return page <= REVIEW_PAGE && Object.entries(answers).every(isValidAnswer)
-    ? { page, answers, refused }
+    ? { page, answers, refused, pendingRejections: {} }
     : INITIAL_WIZARD_STATE;
 }

@@ -22,6 +22,7 @@ import {
   summarizeStep,
   changeWizardPage,
   setTextField,
+  rejectionOf,
   encodeConfiguration,
   type WizardQuestion,
   type WizardState,
@@ -52,6 +53,20 @@ test('a rejected option is recorded once and does not replace the previous answe
   expect(afterRejection.answers['power']).toBe('one');
   expect(afterRejection.refused).toEqual(['power/both']);
   expect(answer(afterRejection, 'NODE1 and NODE2 stay powered on').refused).toHaveLength(1);
+});
+
+test('a rejection lasts until its question is answered or the page changes, but is still counted', () => {
+  const rejectedOn = (wizard: WizardState): readonly string[] =>
+    (currentStepOf(wizard)?.questions ?? []).flatMap(
+      (question) => rejectionOf(wizard, question)?.option.value ?? [],
+    );
+  const atDisks = changeWizardPage(INITIAL_WIZARD_STATE, 1);
+  const rejected = answer(atDisks, 'NODE1 and NODE2 stay powered on');
+  expect(rejectedOn(rejected)).toEqual(['both']);
+  expect(rejectedOn(changeWizardPage(changeWizardPage(rejected, -1), 1))).toEqual([]);
+  const corrected = answer(rejected, 'NODE2 is powered off');
+  expect(rejectedOn(corrected)).toEqual([]);
+  expect(corrected.refused).toEqual(['power/both']);
 });
 
 test('an unanswered question asks for a different option only if one of its options was rejected', () => {

@@ -62,7 +62,15 @@ async function completeWizard(page: Page): Promise<void> {
   await expect(answer(page, 'Both nodes')).toBeFocused();
   await answer(page, 'NODE2 is powered off').check();
   await answer(page, 'a small, dedicated disk').check();
-  await expect(page.getByRole('alert')).toHaveCount(0);
+  const errors = page.locator('.set-up .error');
+  await expect(errors).toHaveCount(0);
+  await test.step('choosing the current answer again dismisses a rejection', async () => {
+    await answer(page, 'Both nodes').click();
+    await expect(errors).toHaveCount(1);
+    await expect(answer(page, 'NODE2 is powered off')).toBeChecked();
+    await answer(page, 'NODE2 is powered off').click();
+    await expect(errors).toHaveCount(0);
+  });
   await next.click();
   await expectUncovered(page.locator('.set-up .logon-bar'));
   await expectUncovered(page.locator('.set-up .diagram-area'));
