@@ -36,6 +36,17 @@ test('The Compare section leads to both comparisons, and a link restores the sel
   await expect(page).toHaveURL(/products\/#fencing$/);
 });
 
+test('A command has the same styles in the comparison as on its product’s page @desktop', async ({
+  page,
+}) => {
+  for (const url of ['products/etcd/#status', 'products/#compare=etcd,patroni&section=status']) {
+    await page.goto(url);
+    const block = page.locator('[aria-labelledby="status"] .code:visible').first();
+    await expect(block.locator('.code-bar')).toHaveCSS('display', 'flex');
+    await expect(block.locator('pre'), 'the block has one border').toHaveCSS('border-width', '0px');
+  }
+});
+
 test('One topic is shown at a time, and links, Find and print reach the others @desktop', async ({
   page,
 }) => {
