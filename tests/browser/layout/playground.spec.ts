@@ -27,3 +27,23 @@ test('On a phone, the diagram comes before the analysis, whose rows are conditio
   const summary = await page.locator('.analysis-summary').boundingBox();
   expect(diagram?.y).toBeLessThan(summary?.y ?? 0);
 });
+
+for (const cluster of ['dag-2-2-third', 'ag-2-2-second'])
+  test(`On a phone, the witness of ${cluster} stays in view during a run @phone`, async ({
+    page,
+  }) => {
+    await page.goto(`playground/#cluster=${cluster}`);
+    await page.locator('[data-fault="link"] a').tap();
+    const area = page.locator('[data-full-screen] .diagram-area');
+    for (const width of [390, 360, 320]) {
+      await page.setViewportSize({ width, height: 664 });
+      const overflow = await area
+        .locator('.cluster-diagram')
+        .evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
+      expect(overflow).toBe(0);
+      for (const top of [0, 1_000]) {
+        await area.evaluate((element, to) => element.scrollTo({ top: to }), top);
+        await expect(area.locator('.witness-box')).toBeInViewport({ ratio: 0.99 });
+      }
+    }
+  });
