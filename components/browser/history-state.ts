@@ -3,6 +3,7 @@
 
 type HistoryKey =
   | 'eventIds'
+  | 'playground'
   | 'scrollY'
   | 'sheetUrl'
   | 'shownFragment'

@@ -17,6 +17,7 @@ import { createAnalysisStore, type AnalysisView } from './analysis-store.ts';
 import type { AnalysisRequest } from './analysis.worker.ts';
 import { EXAMPLE_CLUSTERS } from './DesignChooser.tsx';
 import { seriesDesignOf, type SiteData } from './site-data.ts';
+import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 import { onFragmentChange, urlFragment } from '../../browser/url-fragment.ts';
 
 export interface PlaygroundView {
@@ -109,11 +110,15 @@ async function prepareDesign(
 const isExample = (fragment: string): boolean =>
   Object.values(EXAMPLE_CLUSTERS).some(({ link }) => link === fragment);
 
+/** The part of the view that is not in the URL. Each history entry keeps it, for a reload. */
+type SavedTabs = Pick<PlaygroundView, 'isOwnCluster' | 'ownCluster'>;
+
+const savedTabs = (): SavedTabs | undefined =>
+  readFromHistory('playground') as SavedTabs | undefined;
+
 /** True if the history entry, or else the link that the reader followed, is their own cluster. */
-function isOwnClusterInUrl(configuration: string): boolean {
-  const entry = history.state as Partial<Pick<PlaygroundView, 'isOwnCluster'>> | null;
-  return entry?.isOwnCluster ?? !isExample(configuration);
-}
+const isOwnClusterInUrl = (configuration: string): boolean =>
+  savedTabs()?.isOwnCluster ?? !isExample(configuration);
 
 const INITIAL_VIEW = {
   revision: 0,
@@ -159,12 +164,12 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
         'cluster' in state && (source === 'url' ? isOwnClusterInUrl(next) : isInOwnTab);
       // The player would open a plain `#run=` link automatically, before its scenario has loaded.
       if (urlFragment().startsWith('#run')) history.replaceState(null, '', link);
-      else if (source !== 'url' && link !== urlFragment())
-        history.pushState({ isOwnCluster }, '', link);
+      else if (source !== 'url' && link !== urlFragment()) history.pushState(null, '', link);
       const staysInTab = source === 'url' && ![$analysis.get().link, next].some(isExample);
       // A link that opens the page is not a change to the opening design.
       analyse(next, analysis, source === 'page' || (staysInTab && request > 1));
       const ownCluster = isOwnCluster ? next : $view.get().ownCluster;
+      saveInHistory('playground', { isOwnCluster, ownCluster } satisfies SavedTabs);
       update({ ...INITIAL_VIEW, ...view, revision: request, isOwnCluster, ownCluster });
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -184,6 +189,7 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
     openLink: (fragment) => show(() => parsePlaygroundLink(fragment.slice(1)), 'page'),
     openTab: (link, isOwn = false) => show(() => parsePlaygroundLink(link.slice(1)), 'tab', isOwn),
     followUrl() {
+      update({ ownCluster: (savedTabs() ?? INITIAL_VIEW).ownCluster });
       if (urlFragment() !== '') showUrl();
       return onFragmentChange(showUrl);
     },

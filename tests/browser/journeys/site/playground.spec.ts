@@ -250,7 +250,14 @@ test('A tab that is clicked while the page loads opens its design', async ({ pag
   await expect(tab).toHaveAttribute('aria-current', 'true');
 });
 
-test('Editing an example keeps the reader’s own cluster, also after Back @desktop', async ({
+test('A failover of a few minutes is shown in seconds @desktop', async ({ page }) => {
+  await openPlayground(page);
+  await page.getByLabel('Heartbeat threshold').fill('42');
+  await page.keyboard.press('Enter');
+  await expect(resultOf(page, 'server-without-power')).toContainText(/1\smin\s\d+\ss/);
+});
+
+test('Editing an example keeps the reader’s own cluster, also after Back and a reload @desktop', async ({
   page,
 }) => {
   await openPlayground(page, 'playground/#cluster=fci-A,B-first');
@@ -262,6 +269,8 @@ test('Editing an example keeps the reader’s own cluster, also after Back @desk
   await chooseDesign(page, 'Your own cluster');
   await expect(page).toHaveURL(/fci-A,B-first$/);
   await page.goBack();
+  await expect(currentTab).toHaveText('DAG');
+  await page.reload();
   await expect(currentTab).toHaveText('DAG');
   await chooseDesign(page, 'Your own cluster');
   await expect(page).toHaveURL(/fci-A,B-first$/);
