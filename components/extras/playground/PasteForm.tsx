@@ -26,11 +26,12 @@ function catchInputError(task: () => void): string {
 
 interface QuestionsProps {
   readonly findings: Findings;
+  readonly onAnswer: () => void;
   readonly onSubmit: (cluster: Cluster) => void;
 }
 
 /** Asks for everything that the pasted output does not state. */
-function Questions({ findings, onSubmit }: QuestionsProps): VNode {
+function Questions({ findings, onAnswer, onSubmit }: QuestionsProps): VNode {
   const [answers, setAnswers] = useState<Answers>({});
   const { questions, cluster } = completeFindings(findings, answers);
   const submit = (event: Event): void => {
@@ -49,7 +50,10 @@ function Questions({ findings, onSubmit }: QuestionsProps): VNode {
             label={label}
             options={options}
             value={answers[id]}
-            onChange={(answer) => setAnswers({ ...answers, [id]: answer })}
+            onChange={(answer) => {
+              setAnswers({ ...answers, [id]: answer });
+              onAnswer();
+            }}
           />
         ))}
       </div>
@@ -139,7 +143,14 @@ export function PasteForm({ onChange }: { readonly onChange: (cluster: Cluster) 
       </p>
       <OutputField onChange={read} />
       <p role="status">{summary}</p>
-      {findings && <Questions key={summary} findings={findings} onSubmit={submit} />}
+      {findings && (
+        <Questions
+          key={summary}
+          findings={findings}
+          onAnswer={() => setProblem('')}
+          onSubmit={submit}
+        />
+      )}
       <p id="paste-problem" class="notice problem" data-tone="failed" role="alert">
         {problem}
       </p>
