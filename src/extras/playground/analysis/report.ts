@@ -136,7 +136,7 @@ function matricesOf(cluster: Cluster, results: readonly FailureResult[]): readon
     {
       title: 'One after the other',
       rowsHeading: 'Already down',
-      columns: [...nodes, ...ifWitness('the witness')],
+      columns: [...nodes, ...ifWitness('Witness')],
       rows: [
         ...nodes.map((node) => ({
           heading: node,
@@ -146,7 +146,7 @@ function matricesOf(cluster: Cluster, results: readonly FailureResult[]): readon
           ],
         })),
         ...ifWitness({
-          heading: 'the witness',
+          heading: 'Witness',
           cells: [...nodes.map((node) => cell('witness-server', node)), null],
         }),
       ],
