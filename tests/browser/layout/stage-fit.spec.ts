@@ -70,6 +70,16 @@ async function actionsIn(page: Page): Promise<Locator[]> {
   return actions;
 }
 
+test('The list of five designs leaves room for its control in a tall window @desktop', async ({
+  page,
+}) => {
+  await page.goto('articles/standby-continuous-replication/');
+  await scrollToReadingLine(page.locator('.do[data-figure-id="one-failure"]').last());
+  const figure = page.locator('figure#one-failure');
+  await expect(figure.locator('[data-ready="true"]')).toBeVisible();
+  expect(await fitProblemsOf(figure)).toEqual([]);
+});
+
 for (const [article, slug] of CORE_ARTICLES.entries()) {
   test(`In ${slug}, the result of every action fits the stage of any window @desktop`, async ({
     page,
