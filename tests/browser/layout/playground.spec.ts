@@ -28,13 +28,16 @@ test('On a phone, the diagram comes before the analysis, whose rows are conditio
   expect(diagram?.y).toBeLessThan(summary?.y ?? 0);
 });
 
-for (const cluster of ['dag-2-2-third', 'ag-2-2-second'])
-  test(`On a phone, the witness of ${cluster} stays in view during a run @phone`, async ({
+for (const cluster of ['dag-2-2-first', 'dag-2-2-third', 'ag-2-2-second', 'ag-2-2-third'])
+  test(`During a run, the diagram of ${cluster} fits a typical phone, and any phone shows its witness @phone`, async ({
     page,
   }) => {
     await page.goto(`playground/#cluster=${cluster}`);
     await page.locator('[data-fault="link"] a').tap();
     const area = page.locator('[data-full-screen] .diagram-area');
+    await page.setViewportSize({ width: 390, height: 664 });
+    await expect(page.locator('[data-ending]')).toBeVisible();
+    await expect.poll(() => area.evaluate((root) => root.scrollHeight - root.clientHeight)).toBe(0);
     for (const width of [390, 360, 320]) {
       await page.setViewportSize({ width, height: 664 });
       const overflow = await area
