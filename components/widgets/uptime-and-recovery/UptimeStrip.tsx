@@ -146,7 +146,7 @@ export function UptimeStrip({
   return (
     <PictureFrame
       id={id}
-      name="Uptime over a year"
+      name={`Uptime over a year, with ${formatMeanTime(year.mttr)} for each repair`}
       picture={
         <Canvas mode="still" description={year.description}>
           <YearStrip {...year} />
