@@ -27,10 +27,15 @@ for (const javaScriptEnabled of [true, false]) {
         `.site-header, [data-pinning] [data-pinned] #${STEPS_SIMULATION_ID}`,
       );
       const gap = async (): Promise<number> => {
-        const bottoms = await covers.evaluateAll((all) =>
-          all.map((element) => element.getBoundingClientRect().bottom),
+        const boxes = await covers.evaluateAll((all) =>
+          all
+            .map((element) => element.getBoundingClientRect())
+            .map(({ top, bottom }) => ({ top, bottom })),
         );
-        return ((await heading.boundingBox())?.y ?? NaN) - Math.max(...bottoms);
+        const { y = NaN, height = 0 } = (await heading.boundingBox()) ?? {};
+        // A figure that starts below the heading covers nothing.
+        const above = boxes.filter(({ top }) => top < y + height);
+        return y - Math.max(...above.map(({ bottom }) => bottom));
       };
       await expect.poll(gap).toBeLessThan(150);
       expect(await gap()).toBeGreaterThanOrEqual(0);
