@@ -56,12 +56,17 @@ export function describeServers(plan: Plan, ids: readonly string[]): string {
   return site && ids.length > 1 ? siteName(site) : listServers(ids);
 }
 
+/** The faults that one clause states for several servers. */
+const SHARED_FAULTS: readonly (readonly [matches: (fault: Fault) => boolean, state: string])[] = [
+  [isPoweredOff, 'powered off'],
+  [({ condition }) => condition === 'split', 'in a separate cluster'],
+];
+
 export function clausesFor(plan: Plan, faults: readonly Fault[]): readonly string[] {
-  const off = faults.filter(isPoweredOff).map(({ part }) => part);
-  const clauses = firstOfEachPart(faults).map((fault) =>
-    isPoweredOff(fault) && off.length > 1
-      ? `${listServers(off)} are powered off`
-      : describeFault(plan, fault),
-  );
+  const clauses = firstOfEachPart(faults).map((fault) => {
+    const [matches, state] = SHARED_FAULTS.find(([isShared]) => isShared(fault)) ?? [];
+    const servers = matches ? faults.filter(matches).map(({ part }) => part) : [];
+    return servers.length > 1 ? `${listServers(servers)} are ${state}` : describeFault(plan, fault);
+  });
   return [...new Set(clauses)];
 }
