@@ -53,12 +53,18 @@ function expectTruePrediction(stop: Stop, risk: Statement, log: string): void {
 }
 
 /** Checks that the headline after a new fault does not blame only faults that the service survived. */
-function expectNewFaultBlamed({ run }: Stop, { result, faults }: Diagnosis, log: string): void {
+function expectNewFaultBlamed(
+  { run }: Stop,
+  { result, causes, faults }: Diagnosis,
+  log: string,
+): void {
   const last = run.execution.run.actions.at(-1);
   if (!last || traitsOf(last.action).role !== 'fault') return;
   const before = diagnosisOf({ run, at: last.at - 1 });
   if (before.state === 'down' || before.state === 'unfinished') return;
-  const named = faults.filter(({ part }) => result.flatMap(partsIn).includes(part));
+  // This headline names a node only as a place, and the next sentence lists the faults.
+  const blame = result[0]?.id === 'unreachable' ? (causes ?? []) : result;
+  const named = faults.filter(({ part }) => blame.flatMap(partsIn).includes(part));
   const isNew = ({ part, kind }: Fault): boolean =>
     part === last.action.part ||
     !before.faults.some((old) => old.part === part && old.kind === kind);

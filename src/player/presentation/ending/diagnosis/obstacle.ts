@@ -47,7 +47,8 @@ const areAllOff = ({ world }: Situation): boolean =>
 /**
  * Picks the fault for the headline. Unavailable data comes first, even if the service was already
  * down, unless the service had survived that fault. Next comes the lack of any running server.
- * Otherwise, it is the outage's latest recorded cause that still stands in the recovery's way.
+ * Otherwise, it is the outage's latest recorded cause that still stands in the recovery's way. If the
+ * service had survived that fault, the new failure of a server or cable that exposed it comes first.
  */
 export function obstacleOf(
   { execution, situation, faults, actions }: DiagnosisContext,
@@ -65,11 +66,16 @@ export function obstacleOf(
   // Bringing a part online helps only once nothing else needs a repair first.
   const isBlocking = (fault: Fault): boolean =>
     fault.kind === 'offline' ? fault === repaired[0] : repaired.includes(fault);
+  const inTheWay =
+    causes.findLast((fault) => !startsWithRepair || isBlocking(fault)) ?? repaired[0];
+  const isExposed = inTheWay && !isNew(inTheWay) && trigger === actions.at(-1);
+  const causesFailover = (fault: Fault): boolean =>
+    isNew(fault) && (fault.kind === 'server' || fault.kind === 'connection');
   return (
     faults.find((fault) => isDataUnavailable(situation, fault) && isNew(fault)) ??
     faults.find((fault) => isPoweredOff(fault) && areAllOff(situation)) ??
-    causes.findLast((fault) => !startsWithRepair || isBlocking(fault)) ??
-    repaired[0] ??
+    (isExposed ? causes.findLast(causesFailover) : undefined) ??
+    inTheWay ??
     faults.find(({ kind, part }) => kind === 'server' && part === host)
   );
 }
@@ -231,7 +237,8 @@ export function explainOutage(
   if (!fault) return { result: [{ id: 'cannot-start', node: hostNodeOf(plan, world) }] };
   const { kind, part } = fault;
   const partKind = getOrThrow(plan.parts, part).kind;
-  if (partKind === 'path' && isActiveStorage(situation, part)) return because({ id: 'path' });
+  const isHostsPath = partKind === 'path' && part.startsWith(`${hostNodeOf(plan, world)}.`);
+  if (isHostsPath && isActiveStorage(situation, part)) return because({ id: 'path' });
   if (kind === 'server' && plan.quorum)
     return causedBy(
       { id: 'faults', faults: [fault] },
