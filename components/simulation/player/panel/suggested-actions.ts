@@ -43,10 +43,10 @@ export function skipAction({ simulation, view }: NarrationProps): SuggestedActio
   };
 }
 
-/** Returns the ending's main button, and Continue if that is not the main button. */
+/** Returns the ending's main button, and Continue if it would be only the second choice. */
 export function endingActionsOf(
   { simulation, view, menu, suggestedAction }: NarrationProps,
-  { next, canContinue }: Ending,
+  { next, alternative, canContinue }: Ending,
 ): readonly [SuggestedAction | null, SuggestedAction | null] {
   const hasMore = canContinue && view.cursor < (view.episode?.end ?? 0);
   const chooseAgain = (): void => {
@@ -59,7 +59,7 @@ export function endingActionsOf(
   const resume = hasMore
     ? { label: 'Continue', startsPlayback: true, onClick: () => continuePlayback(simulation) }
     : null;
-  return [main ?? resume, main && resume];
+  return [main ?? resume, main && !alternative ? resume : null];
 }
 
 /** Returns the other ways to explore a run that has ended. */
