@@ -87,7 +87,10 @@ test('Without a guess, the ending gives the downtime and links to the first arti
     await bottomOf(page.locator('.home > .start')),
     'no stub of the top button is left',
   ).toBeLessThanOrEqual(await bottomOf(page.locator('.site-header')));
-  await player.clickUntilVisible(player.ending.getByRole('link'), page.locator('.article-head'));
+  await player.clickUntilVisible(
+    player.narration.locator('.read-on'),
+    page.locator('.article-head'),
+  );
 });
 
 test('A guess is pinned on the timeline until Reset, and points past its end if it is too long', async ({

@@ -152,6 +152,7 @@ test('On a phone, the failed node, the explanation and Pause are in view togethe
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.setViewportSize({ width: 390, height: 664 });
   const player = await openPlayground(page, 'playground/#cluster=ag-4-4-third');
   const result = resultOf(page, 'server', 'SQL8').getByRole('link');
   await result.press('Enter');
