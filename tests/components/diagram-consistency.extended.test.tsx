@@ -26,7 +26,7 @@ function findWrongUserColours(diagram: Element): readonly string[] {
     Boolean(diagram.querySelector(`.user-group path${kind}`)?.getAttribute('d')),
   );
   const isMixed = / of |Some/.test(label);
-  const isDown = !isMixed && /offline|cannot/.test(label);
+  const isDown = !isMixed && /offline|cannot|reconnecting/.test(label);
   return hasOnline === !isDown && hasOffline === (isDown || isMixed) ? [] : [`colour of ${label}`];
 }
 

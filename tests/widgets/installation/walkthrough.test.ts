@@ -63,7 +63,12 @@ test.each(['cable-disconnected', 'failed-over'])('%s plays an outage and its end
 });
 
 test('the new cluster has only test users', () => {
-  expect(stage('handed-off').frame.clients).toEqual({ count: 8, connected: 8, noun: 'test users' });
+  expect(stage('handed-off').frame.clients).toEqual({
+    count: 8,
+    connected: 8,
+    isReconnecting: false,
+    noun: 'test users',
+  });
 });
 
 // Windows Server 2003 cannot add a dependency to an online resource (AddClusterResourceDependency).

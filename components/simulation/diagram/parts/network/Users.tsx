@@ -16,6 +16,7 @@ const dotAt = (index: number): string =>
 function describeUsers({
   count,
   connected,
+  isReconnecting,
   noun = 'users',
 }: ClientsView): readonly [string, string] {
   const total = formatCount(count);
@@ -24,8 +25,9 @@ function describeUsers({
       `${formatCount(connected)} of ${total} ${noun} connected`,
       `${formatCount(connected)} of ${total} connected`,
     ];
-  return connected > 0
-    ? [`${total} ${noun} connected`, `${total} ${noun} online`]
+  if (connected > 0) return [`${total} ${noun} connected`, `${total} ${noun} online`];
+  return isReconnecting
+    ? [`${total} ${noun} reconnecting`, `${total} reconnecting`]
     : [`${total} ${noun} disconnected`, `${total} ${noun} offline`];
 }
 
