@@ -43,11 +43,18 @@ export function skipAction({ simulation, view }: NarrationProps): SuggestedActio
   };
 }
 
-/** Returns the ending's main button, and Continue if it would be only the second choice. */
+interface EndingActions {
+  readonly main: SuggestedAction | null;
+  /** A second repair. It is left out if the page's own action has replaced the first. */
+  readonly alternative: SuggestedAction | null;
+  /** Continue, if it is the only other choice. */
+  readonly resume: SuggestedAction | null;
+}
+
 export function endingActionsOf(
   { simulation, view, menu, suggestedAction }: NarrationProps,
   { next, alternative, canContinue }: Ending,
-): readonly [SuggestedAction | null, SuggestedAction | null] {
+): EndingActions {
   const hasMore = canContinue && view.cursor < (view.episode?.end ?? 0);
   const chooseAgain = (): void => {
     simulation.startOver();
@@ -59,7 +66,8 @@ export function endingActionsOf(
   const resume = hasMore
     ? { label: 'Continue', startsPlayback: true, onClick: () => continuePlayback(simulation) }
     : null;
-  return [main ?? resume, main && !alternative ? resume : null];
+  const second = alternative && !suggestedAction ? stepAction(alternative, simulation) : null;
+  return { main: main ?? resume, alternative: second, resume: main && !second ? resume : null };
 }
 
 /** Returns the other ways to explore a run that has ended. */

@@ -18,6 +18,14 @@ test('A symptom replaces the groups and plays its own run, and Back returns to i
   await expect(player).toHaveCount(0);
 });
 
+test('An example ends with a replay, and leaves the repairs to the answer', async ({ page }) => {
+  await page.goto('symptoms/#moved-and-not-mounted');
+  const player = page.locator('.example-player');
+  await player.scrollIntoViewIfNeeded();
+  await expect(player.locator('.player-panel')).toHaveAttribute('data-mode', 'ending');
+  await expect(player.locator('.panel-actions > .button')).toHaveCount(1);
+});
+
 test('A log gets a simulation only after the reader picks a cause', async ({ page }) => {
   await page.goto('symptoms/');
   await page.getByRole('link', { name: 'Try a sample log' }).click();
