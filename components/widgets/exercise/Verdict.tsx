@@ -4,7 +4,7 @@ import { StateIcon } from '../../shared/controls/StateIcon.tsx';
 
 function headlineOf({ missedTargets: { length: missed }, diagnosis }: Review): string {
   if (missed > 0) return `You missed ${missed === 1 ? 'a target' : `${missed} targets`}`;
-  return `You met every target${diagnosis?.basis === 'guessed' ? ', but by guessing' : ''}`;
+  return `You met every target${diagnosis?.basis === 'guessed' ? ', but began with a guess' : ''}`;
 }
 
 /** Lists what happened, and then the effect of each choice that the reader made. */
