@@ -58,7 +58,7 @@ export function QuorumLock({ frame: { nodes, storage } }: { readonly frame: Fram
           data-reservation={lock.state}
           transform={`translate(${SIDES[side]?.lock ?? OPEN_LOCK_X})`}
         >
-          <svg y="26" width="50" height="62">
+          <svg y="26" width="50" height="62" overflow="visible">
             <Padlock isOpen={side < 0} />
           </svg>
         </g>
