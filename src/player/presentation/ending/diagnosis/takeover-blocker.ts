@@ -1,4 +1,4 @@
-import { getPassiveCopy } from '#model';
+import { canActivateCopy, getPassiveCopy } from '#model';
 import { hasSecondCopy } from '../../outcome/data-at-risk.ts';
 import type { Situation } from '../../recovery/trial.ts';
 import { lastOf } from './events.ts';
@@ -7,6 +7,7 @@ import { lastOf } from './events.ts';
 export type TakeoverBlocker =
   | 'no-node'
   | 'no-quorum'
+  | 'copy-unavailable'
   | 'copy-behind'
   | 'dac'
   | 'failover-limit'
@@ -19,12 +20,14 @@ export function takeoverBlockerIn({ plan, world, events }: Situation): TakeoverB
   if (running.length === 0) return 'no-node';
   if (running.every(({ service }) => service.value === 'stopped')) return 'no-quorum';
   const { autoDatabaseMountDial } = plan.scenario.parameters;
+  const waiting = plan.copies.find(
+    (copy) =>
+      getPassiveCopy(world, copy).mountDeferralEventId !== null &&
+      hasSecondCopy({ plan, world, copy }),
+  );
+  if (waiting)
+    return canActivateCopy({ plan, world, copy: waiting }) ? 'copy-behind' : 'copy-unavailable';
   if (
-    plan.copies.some(
-      (copy) =>
-        getPassiveCopy(world, copy).mountDeferralEventId !== null &&
-        hasSecondCopy({ plan, world, copy }),
-    ) ||
     world.databaseCopies.some(
       ({ missingLogsAtRefusal }) => Number(missingLogsAtRefusal) > autoDatabaseMountDial,
     )
