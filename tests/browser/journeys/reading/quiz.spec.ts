@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { openPlayer, openPlayerWithClockPaused, PlayerDriver } from '../../support/player.ts';
 import { expectUncovered } from '../../support/pinned.ts';
 import { downtimeShownIn, secondsIn } from '../../support/durations.ts';
+import { waitUntilStill } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 import { PINNED_PHONE, SMALL_PHONE } from '../../support/windows.ts';
 
@@ -134,6 +135,8 @@ for (const device of ['@desktop', '@phone'])
     await new PlayerDriver(page, 'lcr').ready();
     const quiz = page.locator('.predict').first();
     await quiz.locator('.guess').first().click();
+    await expect(quiz.locator('.quiz-result')).toBeInViewport({ ratio: 1 });
+    await waitUntilStill(page);
     await quiz.locator('.quiz-result > a').press('Enter');
     const paragraph = page.locator('p:has([data-selects-state="one-change"])').first();
     await expect(paragraph).toHaveAttribute('data-now');
