@@ -1,4 +1,5 @@
 // Runs Astro with telemetry disabled on any operating system, for npm run dev, build and so on.
+import './setup/require-node.mjs';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 

@@ -1,15 +1,14 @@
 // npm runs this script after `npm ci` or `npm install` in the project folder, and when it packages
 // the project for `npm pack` or an install from a git URL.
+import './setup/require-node.mjs';
 import { spawnSync } from 'node:child_process';
-import { canProvideNode, ensureNode, unsupportedNodeMessage } from './setup/node.mjs';
 
 // npm sets npm_package_resolved only when it is building a package.
-const isPackaging = process.env['npm_package_resolved'] !== undefined;
-// `npm pack` installs nothing itself.
-if (isPackaging) await import('./setup/main.mjs');
-
-const node = canProvideNode(process.version) ? ensureNode(process.cwd()) : undefined;
-if (node === undefined) console.warn(unsupportedNodeMessage());
-else if (isPackaging)
-  process.exitCode = spawnSync(node, ['src/cli/package/main.ts'], { stdio: 'inherit' }).status ?? 1;
-else spawnSync(node, ['src/cli/write-editor-files.ts'], { stdio: 'inherit' });
+if (process.env['npm_package_resolved'] === undefined) {
+  // The editor's files are optional, so a failure here does not fail the installation.
+  spawnSync(process.execPath, ['src/cli/write-editor-files.ts'], { stdio: 'inherit' });
+} else {
+  // `npm pack` installs nothing itself.
+  await import('./setup/main.mjs');
+  await import('./package/main.ts');
+}

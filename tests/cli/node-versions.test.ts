@@ -1,61 +1,34 @@
-// The installer and the docs must accept only Node versions that every dependency supports.
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import packageJson from '../../package.json' with { type: 'json' };
-import {
-  canProvideNode,
-  isSupportedNodeVersion,
-  SUPPORTED_NODE_VERSIONS,
-} from '../../src/cli/setup/node.mjs';
+import manifest from '../../package.json' with { type: 'json' };
+import { createTempContent } from '../authoring/support/content.ts';
 
-const require = createRequire(import.meta.url);
-const { satisfies } = require('semver') as {
-  satisfies: (version: string, range: string) => boolean;
-};
-const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
-  packages: Record<string, { engines?: { node?: string }; optional?: boolean; cpu?: string[] }>;
-};
-// npm skips an optional package that does not support the running version.
-const ranges = Object.values(packages).flatMap(({ engines, optional }) =>
-  optional ? [] : (engines?.node ?? []),
-);
+const oldest = Number(/\d+/.exec(manifest.engines.node)?.[0]);
 
-test.each([20, 21, 22, 23, 24, 25, 26, 27, 28])(
-  'the installer agrees with the lockfile about Node %i',
-  (major) => {
-    const versions = Array.from({ length: 30 }, (_, minor) => `v${major}.${minor}.0`);
-    expect(versions.filter(isSupportedNodeVersion)).toEqual(
-      versions.filter((version) =>
-        [...new Set(ranges)].every((range) => satisfies(version, range)),
-      ),
-    );
+/** Runs a script in an empty project, with a Node that reports another version. */
+function runAs(version: string, script: string) {
+  const pretend = `Object.defineProperty(process.versions, 'node', { value: '${version}' })`;
+  const args = ['--import', `data:text/javascript,${pretend}`, resolve(script)];
+  return spawnSync(process.execPath, args, { cwd: createTempContent({}).root, encoding: 'utf8' });
+}
+
+test.each(['setup/main.mjs', 'prepare.mjs', 'astro.mjs'])(
+  '%s refuses an older Node, and names both versions',
+  (script) => {
+    const older = `${oldest - 1}.9.0`;
+    const { status, stdout, stderr } = runAs(older, `src/cli/${script}`);
+    expect({ status, stdout }).toEqual({ status: 1, stdout: '' });
+    expect(stderr).toContain(older);
+    expect(stderr).toContain(` ${oldest} `);
   },
 );
 
-const candidates = [20, 21, 22, 23, 24, 25, 26].flatMap((major) =>
-  Array.from({ length: 30 }, (_, minor) => `v${major}.${minor}.0`),
-);
-const inEngines = candidates.filter((version) => satisfies(version, packageJson.engines.node));
-
-test('the installer starts with the versions that package.json names, if it can download Node', () => {
-  const startsOn = (platform: string) =>
-    candidates.filter((version) =>
-      canProvideNode(version, { platform, arch: 'x64', env: { PATH: '' } }),
-    );
-  expect(startsOn('linux')).toEqual(inEngines);
-  expect(startsOn('win32')).toEqual(candidates.filter(isSupportedNodeVersion));
+test.each([oldest, oldest + 1])('Node %i is accepted', (major) => {
+  expect(runAs(`${major}.0.0`, 'src/cli/setup/require-node.mjs').status).toBe(0);
 });
 
-test('npm installs every 64-bit native binding under the versions that package.json names', () => {
-  const skipped = Object.entries(packages).filter(
-    ([, { cpu, engines }]) =>
-      cpu?.some((name) => name.endsWith('64')) &&
-      !inEngines.every((version) => satisfies(version, engines?.node ?? '*')),
-  );
-  expect(skipped.map(([path]) => path)).toEqual([]);
-});
-
-test('the manual lists the same versions as the installer', () => {
-  expect(readFileSync('docs/architecture.md', 'utf8')).toContain(SUPPORTED_NODE_VERSIONS);
+test('version managers and hosts, which read .nvmrc, get a supported Node', () => {
+  expect(Number.parseInt(readFileSync('.nvmrc', 'utf8'), 10)).toBeGreaterThanOrEqual(oldest);
 });

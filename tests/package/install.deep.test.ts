@@ -1,5 +1,4 @@
-// Installs and uses the package as the guide describes, on the oldest Node that it supports.
-// Needs micromamba, which downloads that Node.
+// Installs and uses the package as the guide describes.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,19 +11,17 @@ import { runTool } from '../../src/cli/tools/run-tool.ts';
 import { findFreePort } from '../support/free-port.ts';
 import { codeBlock, guide } from './support/guide.ts';
 
-/** The first version in `engines`, without its patch number: conda-forge lacks some patches. */
-const oldestNode = /\d+\.\d+/.exec(manifest.engines.node)?.[0];
 const scratch = mkdtempSync(join(tmpdir(), 'package-'));
-const nodeFolder = join(scratch, 'node');
 
-/** The environment of a user: that Node, and neither the project's tools nor npm's variables. */
+/** The environment of a user: neither the project's tools nor npm's variables. */
 const env = {
   ...Object.fromEntries(
     Object.entries(process.env).filter(
       ([name]) => !/^(?:npm_|INIT_CWD|NODE_(?:ENV|OPTIONS|PATH)|VITEST)/.test(name),
     ),
   ),
-  PATH: [join(nodeFolder, 'bin'), ...(process.env['PATH'] ?? '').split(delimiter)]
+  PATH: (process.env['PATH'] ?? '')
+    .split(delimiter)
     .filter((folder) => !folder.includes('node_modules'))
     .join(delimiter),
 };
@@ -34,10 +31,6 @@ async function run(cwd: string, command: string): Promise<string> {
   return (await execa(command, { cwd, env, extendEnv: false, shell: true })).stdout;
 }
 
-beforeAll(async () => {
-  const channel = ['--override-channels', '--channel', 'conda-forge'];
-  await execa('micromamba', ['create', '-y', '-p', nodeFolder, ...channel, `nodejs=${oldestNode}`]);
-});
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 /** Copies the working tree, because packing rebuilds the site, which other tests are reading. */
@@ -97,8 +90,7 @@ describe.each([
     expect(installed.filter((name) => !name.startsWith('.'))).toEqual(['pull-the-plug']);
   });
 
-  test('runs the documented program on the oldest Node', async () => {
-    expect(await run(folder, 'node --version')).toContain(`v${oldestNode}.`);
+  test('runs the documented program', async () => {
     expect(await run(folder, 'node failover.mjs')).toContain(codeBlock('text'));
   });
 

@@ -1,5 +1,4 @@
-// Builds the site and the library for the npm package. prepare.mjs runs this file with the
-// project's Node version.
+// Builds the site and the library for the npm package. prepare.mjs runs this file.
 import { projectRoot, runTool } from '../tools/run-tool.ts';
 import { buildLibrary } from './build-library.ts';
 import { withholdScenarios } from './withhold-scenarios.ts';
