@@ -2,9 +2,11 @@ import { expect, test } from 'vitest';
 import { parseHtmlPage } from '../../src/hosting/html-page.ts';
 import { transformHtml } from './support/transform-html.ts';
 
+// Browsers ignore the first line break in a `pre`, so only the second has to survive.
 const html = `<!DOCTYPE html><html lang="en"><!-- <b> --><head><title>1 <b> 2</title>
 <style>a>b{}</style><script type="module">if (a<b) "</p>"</script></head>
 <body data-x='a>b'><p title="a > b">a &lt; b&nbsp;<br></p><pre>
+
   <b>x</b></pre></body></html>`;
 
 test('an unmodified page is serialised exactly as it was written', () => {

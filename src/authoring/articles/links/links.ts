@@ -22,16 +22,14 @@ import type { ArticleFile } from '../types.ts';
 
 /** Returns the URL paths of the pages that exist regardless of the content. */
 export function staticPagePaths(): readonly string[] {
-  return (
-    listFilesRecursively(locateProjectContent(), 'src/pages')
-      .filter((file) => /\.(?:astro|mdx)$/.test(file))
-      .map((file) => `/${file.replace(/\.\w+$/, '/')}`)
-      // The first page of a paginated list has the URL of its folder.
-      .map((path) => path.replace(/\/(?:index|\[\.\.\.page\])\/$/, '/'))
-      .filter((path) => !path.includes('[') && path !== '/404/')
-      .concat(MDX_COMPONENT_NAMES.map(componentGuidePath))
-      .sort()
-  );
+  return listFilesRecursively(locateProjectContent(), 'src/pages')
+    .filter((file) => /\.(?:astro|mdx)$/.test(file))
+    .map((file) => `/${file.replace(/\.\w+$/, '/')}`)
+    // The first page of a paginated list has the URL of its folder.
+    .map((path) => path.replace(/\/(?:index|\[\.\.\.page\])\/$/, '/'))
+    .filter((path) => !path.includes('[') && path !== '/404/')
+    .concat(MDX_COMPONENT_NAMES.map(componentGuidePath))
+    .sort();
 }
 
 /** Paths that have no page of their own and redirect to the archive. */
