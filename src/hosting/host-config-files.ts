@@ -22,10 +22,8 @@ function parseHeaderRules(text: string): Map<string, string[]> {
   const rules = new Map<string, string[]>();
   let headers: string[] = [];
   for (const line of ruleLinesOf(text)) {
-    if (/^(?:\/|https?:\/\/)/.test(line)) {
-      headers = rules.get(line) ?? [];
-      rules.set(line, headers);
-    } else headers.push(line);
+    if (/^(?:\/|https?:\/\/)/.test(line)) headers = rules.getOrInsert(line, []);
+    else headers.push(line);
   }
   return rules;
 }

@@ -1,6 +1,6 @@
 // Runs the benchmarks. They report results and do not enforce any limits.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -24,23 +24,19 @@ function runScript(...args: readonly string[]): void {
 
 /** Runs a benchmark from a single bundle, which is how the site ships the code. */
 async function runBundled(name: string): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'bench-'));
-  try {
-    const file = join(folder, `${name}.mjs`);
-    const bundle = await rolldown({
-      input: pathOf(`${name}.ts`),
-      platform: 'node',
-      // A dependency of the content loader has a directive that makes no difference here.
-      onLog: (level, log, print) => {
-        if (log.code !== 'MODULE_LEVEL_DIRECTIVE') print(level, log);
-      },
-    });
-    await bundle.write({ file, format: 'esm' });
-    await bundle.close();
-    runScript(file);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'bench-'));
+  const file = join(folder.path, `${name}.mjs`);
+  const bundle = await rolldown({
+    input: pathOf(`${name}.ts`),
+    platform: 'node',
+    // A dependency of the content loader has a directive that makes no difference here.
+    onLog: (level, log, print) => {
+      if (log.code !== 'MODULE_LEVEL_DIRECTIVE') print(level, log);
+    },
+  });
+  await bundle.write({ file, format: 'esm' });
+  await bundle.close();
+  runScript(file);
 }
 
 function reportUsageError(reason: string): void {

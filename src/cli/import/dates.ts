@@ -138,7 +138,7 @@ function detectDateOrders(posts: readonly Post[]): DateOrdersByPath {
       if ((dayFirst === undefined) === (monthFirst === undefined)) return text;
       const order = dayFirst === undefined ? 'monthFirst' : 'dayFirst';
       for (const path of enclosingPathsOf(post)) {
-        orders.set(path, (orders.get(path) ?? new Set()).add(order));
+        orders.getOrInsert(path, new Set()).add(order);
       }
       return text;
     });

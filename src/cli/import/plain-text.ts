@@ -18,9 +18,7 @@ export function htmlToPlainText(html: string): string {
 const decodedEntities = new Map<string, string>();
 
 function decodeEntity(reference: string): string {
-  const decoded = decodedEntities.get(reference) ?? htmlToPlainText(reference);
-  decodedEntities.set(reference, decoded);
-  return decoded;
+  return decodedEntities.getOrInsertComputed(reference, htmlToPlainText);
 }
 
 /** Decodes the HTML character references in a string, such as `Q&amp;A`. */

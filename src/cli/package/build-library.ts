@@ -25,7 +25,7 @@ async function writeModules(libraryFolder: string): Promise<void> {
     platform: 'neutral',
     plugins: [esmExternalRequirePlugin({ external: [...builtinModules, /^node:/] })],
     resolve: { mainFields: ['module', 'main'] },
-    transform: { target: 'es2023' },
+    transform: { target: 'es2024' },
     logLevel: 'silent',
   });
   await bundle.write({ dir: libraryFolder, cleanDir: true, chunkFileNames: '[name].js' });

@@ -205,8 +205,9 @@ function explainBrokenPath(
   if (path.endsWith('/') && hasIndexFile(path)) return undefined;
   if (pages.has(`${path}/`) || hasIndexFile(`${path}/`))
     return { message: `page URLs must end with a slash; use "${path}/"` };
-  const message = messageCache.get(path) ?? explainMissingPage(path, [...pages.keys()]);
-  messageCache.set(path, message);
+  const message = messageCache.getOrInsertComputed(path, () =>
+    explainMissingPage(path, [...pages.keys()]),
+  );
   return { message, missingPage: path };
 }
 
