@@ -1,4 +1,5 @@
 // Entry point of npm run check:content, which reports the same content problems as the build.
+import './setup/require-node.mjs';
 import type { AstroUserConfig } from 'astro';
 import {
   adoptMarkdownSyntax,

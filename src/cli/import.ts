@@ -1,4 +1,5 @@
 // Entry point of npm run import, which converts posts from another blog into articles.
+import './setup/require-node.mjs';
 import { join } from 'node:path';
 import { importPosts } from './import/import-command.ts';
 import { createProgressReporter } from './progress.ts';

@@ -14,7 +14,7 @@ function runAs(version: string, script: string) {
   return spawnSync(process.execPath, args, { cwd: createTempContent({}).root, encoding: 'utf8' });
 }
 
-test.each(['setup/main.mjs', 'prepare.mjs', 'astro.mjs'])(
+test.each(['setup/main.mjs', 'prepare.mjs', 'astro.mjs', 'check-content.ts', 'import.ts'])(
   '%s refuses an older Node, and names both versions',
   (script) => {
     const older = `${oldest - 1}.9.0`;

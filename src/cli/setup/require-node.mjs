@@ -1,5 +1,5 @@
 // Stops with a message if Node is older than `engines` allows. npm only warns, and the errors that
-// follow do not name the cause. This file and its importers are JavaScript so that any Node runs them.
+// follow do not name the cause. It is plain JavaScript so that any Node can run it.
 import { readFileSync } from 'node:fs';
 
 const manifest = readFileSync(new URL('../../../package.json', import.meta.url), 'utf8');
