@@ -5,7 +5,13 @@ updates:
     schedule:
       interval: monthly
     ignore:
-      # The layout tests need the character widths of version 3.
+      # docs/extending.md gives the reasons, under "Dependencies".
+      - dependency-name: satteri
+      - dependency-name: '@shikijs/langs'
+      - dependency-name: preact
+        versions: ['>=11']
+      - dependency-name: typescript
+        versions: ['>=7']
       - dependency-name: inter-ui
         versions: ['>=4']
     groups:
