@@ -1,6 +1,6 @@
 import { parse, type HTMLElement } from 'node-html-parser';
 
-/** A parsed HTML page. Unmodified parts are serialised exactly as they were written. */
+/** A parsed HTML page. Unmodified parts keep their markup, except for a line break that browsers ignore. */
 export type HtmlPage = HTMLElement;
 
 export function parseHtmlPage(html: string): HtmlPage {

@@ -1,5 +1,4 @@
 // Records which files a site has published, so that a deployment deletes and replaces no others.
-// This is plain JavaScript, because the scripts in `hosting` run on the system's own Node.
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
