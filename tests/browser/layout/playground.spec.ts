@@ -1,3 +1,4 @@
+import { finishedResults } from '../support/playground.ts';
 import { expect, test } from '../support/test.ts';
 
 test('On a laptop, the playground shows its whole diagram, and its first result plays @desktop', async ({
@@ -32,10 +33,12 @@ for (const cluster of ['dag-2-2-first', 'dag-2-2-third', 'ag-2-2-second', 'ag-2-
   test(`During a run, the diagram of ${cluster} fits a typical phone, and any phone shows its witness @phone`, async ({
     page,
   }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
     await page.goto(`playground/#cluster=${cluster}`);
+    // The rows move until the verdict and the recommendations above them have arrived.
+    await finishedResults(page);
     await page.locator('[data-fault="link"] a').tap();
     const area = page.locator('[data-full-screen] .diagram-area');
-    await page.setViewportSize({ width: 390, height: 664 });
     await expect(page.locator('[data-ending]')).toBeVisible();
     await expect.poll(() => area.evaluate((root) => root.scrollHeight - root.clientHeight)).toBe(0);
     for (const width of [390, 360, 320]) {
