@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { readSiteFiles } from '#hosting';
 import { readRecord, unrecorded } from '../../../src/hosting/published-files.mjs';
 import { DOCUMENTED_ISLAND, exampleIn } from '../../authoring/support/own-island.ts';
-import { BUILD_TIMEOUT_MS, buildSiteWith, type BuiltSite } from '../pages/support/build.ts';
+import { BUILD_TIMEOUT_MS, buildSiteWith, type BuiltSite } from '../support/build.ts';
 import { expectDocumentedIslandToRun } from '../support/own-island.ts';
 import { ownerAdditions, UNPUBLISHED_CONTENT } from './support/owner-additions.ts';
 import { expect, test as base } from './support/site.ts';

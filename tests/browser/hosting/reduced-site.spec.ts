@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { readSiteFiles } from '#hosting';
 import { brokenLinks } from '../../hosting/support/links.ts';
 import { readBuiltSite } from '../../hosting/support/site.ts';
-import { BUILD_TIMEOUT_MS, buildSiteWith, type BuiltSite } from '../pages/support/build.ts';
+import { BUILD_TIMEOUT_MS, buildSiteWith, type BuiltSite } from '../support/build.ts';
 import { ARTICLE_PATH, FIRST_SIMULATION_ID } from '../support/player.ts';
 import { pressTool } from '../support/tools.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '../support/test.ts';
 import { brokenLinks } from '../../hosting/support/links.ts';
 import { readBuiltSite } from '../../hosting/support/site.ts';
-import { buildSiteWith, BUILD_TIMEOUT_MS } from './support/build.ts';
+import { buildSiteWith, BUILD_TIMEOUT_MS } from '../support/build.ts';
 
 /**
  * Minimal content, as in the authors' guide: one article and a scenario that extends a built-in

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { test as base } from '../../support/test.ts';
 import { handleStaticRequest } from '../../../../src/cli/serve/request-handler.ts';
-import { buildSiteWith, BUILD_TIMEOUT_MS } from './build.ts';
+import { buildSiteWith, BUILD_TIMEOUT_MS } from '../../support/build.ts';
 import { typedContent } from './typed-content.ts';
 
 export const siteUrl = 'https://example.org/blog';

@@ -13,7 +13,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-const projectRoot = fileURLToPath(new URL('../../../../', import.meta.url));
+const projectRoot = fileURLToPath(new URL('../../../', import.meta.url));
 
 /** Only meant to stop a hung build. A build can take minutes on a busy machine. */
 export const BUILD_TIMEOUT_MS = 1_200_000;
