@@ -67,10 +67,37 @@ function widgetRules(name: string): OxlintOverride[] {
   ];
 }
 
+/** The folders of the presentation layer. Each may import only the ones before it. */
+export const PRESENTATION_FOLDERS = [
+  'phrases',
+  'state',
+  'narration',
+  'timeline',
+  'frame',
+  'attention',
+  'run',
+  'recovery',
+  'outcome',
+  'comparison',
+  'key-moments',
+  'ending',
+  'storyboard',
+  'links',
+];
+
+function presentationRule(name: string, position: number): OxlintOverride {
+  const later = PRESENTATION_FOLDERS.slice(position + 1).join('|');
+  return allow(`src/player/presentation/${name}`, ['model'], {
+    regex: String.raw`^(\.\./)+(${later})/`,
+    message: `${name}/ may import only the folders before it in tools/layers.ts.`,
+  });
+}
+
 /** For a file in several of these folders, only the last entry counts. */
 export const layerOverrides: OxlintOverride[] = [
   allow('src/model', []),
   allow('src/player/presentation', ['model']),
+  ...PRESENTATION_FOLDERS.map(presentationRule),
   allow('src/player/stores', ['model', 'presentation']),
   allow('src/widgets', ['model', 'presentation', 'availability']),
   allow('src/widgets/availability', ['model'], NO_PARENT),

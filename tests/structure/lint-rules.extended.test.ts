@@ -50,6 +50,7 @@ const MISTAKES = [
   ],
   ['tests/option.test.ts', "test('a', { skip: true }, () => {});", SYNTAX],
   ['src/player/presentation/sibling.ts', "import '../stores/index.ts';", IMPORT],
+  ['src/player/presentation/frame/quorum/later.ts', "import '../../ending/ending.ts';", IMPORT],
   ['src/site/search/parent.ts', "import '../configuration.ts';", IMPORT],
   ['src/model/upwards.ts', "import '#presentation';", IMPORT],
   ['src/authoring/bypass.ts', "import '../model/run/execute.ts';", IMPORT],

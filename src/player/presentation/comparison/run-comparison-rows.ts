@@ -5,9 +5,9 @@ import {
   describeLogReplayDifference,
 } from './compared-run-labels.ts';
 import { describeSeconds } from '../timeline/outage-breakdown.ts';
-import type { NarratedRun } from '../narration/narrated-run.ts';
+import type { NarratedRun } from '../run/narrated-run.ts';
 import { DOWNTIME_CATEGORIES, type DowntimeCategory } from '../timeline/downtime-categories.ts';
-import { totalDowntimeOf, downtimeStepsOf, type DowntimeStep } from '../timeline/downtime-steps.ts';
+import { totalDowntimeOf, downtimeStepsOf, type DowntimeStep } from '../run/downtime-steps.ts';
 
 /**
  * Rounds times to whole seconds that add up to `sum` (largest remainder method). Whole values stay

@@ -1,5 +1,5 @@
 import { describeDuration, type Milliseconds, type Plan } from '#model';
-import { describeData } from '../outcome/describe-loss.ts';
+import { describeData } from '../phrases/describe-loss.ts';
 import { runCostAt } from '../outcome/run-cost.ts';
 import { nameComparedRuns, serviceNameOf } from './compared-run-labels.ts';
 import {
@@ -9,8 +9,8 @@ import {
   type ComparedRun,
 } from './run-comparison-rows.ts';
 import { describeSeconds } from '../timeline/outage-breakdown.ts';
-import type { NarratedRun } from '../narration/narrated-run.ts';
-import type { DowntimeStep } from '../timeline/downtime-steps.ts';
+import type { NarratedRun } from '../run/narrated-run.ts';
+import type { DowntimeStep } from '../run/downtime-steps.ts';
 
 /** A recovery step that takes equally long in both runs, with its start time in each. */
 interface SharedStep {

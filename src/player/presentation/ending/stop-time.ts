@@ -7,7 +7,7 @@ import {
   type Instant,
 } from '#model';
 import { memoise } from '../memoise.ts';
-import type { NarratedRun } from '../narration/narrated-run.ts';
+import type { NarratedRun } from '../run/narrated-run.ts';
 import { SETTLING_TIME, aftermathOf, type Aftermath } from '../recovery/aftermath.ts';
 import { isRepairAction } from '../recovery/repair-actions.ts';
 import { isOnline, situationAt, type Situation } from '../recovery/trial.ts';

@@ -10,7 +10,7 @@ import {
   type Plan,
   type World,
 } from '#model';
-import { partitionHostingGroup, hostNodeOf, isNodeRunning } from '../outcome/service-state.ts';
+import { partitionHostingGroup, hostNodeOf, isNodeRunning } from '../state/service-state.ts';
 import { seededPercentOf } from './replication/seed-progress.ts';
 
 /** The progress of the operation that the cluster is waiting for. */

@@ -6,7 +6,7 @@ import {
   type Plan,
   type SimulationEvent,
 } from '#model';
-import type { NarratedRun } from '../narration/narrated-run.ts';
+import type { NarratedRun } from '../run/narrated-run.ts';
 import { describeInThirdPerson } from '../narration/third-person.ts';
 import { intervalValueAtTime } from '../timeline/timeline.ts';
 import { fitsInHeadline, hasOutageAfter, isAction, type Candidate } from './candidates.ts';

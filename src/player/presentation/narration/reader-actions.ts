@@ -7,7 +7,7 @@ import {
   type ReaderAction,
   type SimulationEvent,
 } from '#model';
-import { failedSiteName } from './site-names.ts';
+import { failedSiteName } from '../phrases/site-names.ts';
 import { eventMessageWithoutEventIds, readerActionOf } from './event-messages.ts';
 import { clausesOf } from './third-person.ts';
 

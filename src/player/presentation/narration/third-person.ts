@@ -10,7 +10,7 @@ import {
   type SimulationEvent,
   type EventId,
 } from '#model';
-import { failedSiteName } from './site-names.ts';
+import { failedSiteName } from '../phrases/site-names.ts';
 import { headlineOf } from './event-messages.ts';
 
 /** Returns the distinct clauses for some events. Events with one topic share a clause if they can. */

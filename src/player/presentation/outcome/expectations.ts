@@ -19,7 +19,7 @@ import {
 } from '#model';
 import { outcomeOf } from './outcome.ts';
 import { runSnapshotAt } from './run-snapshot.ts';
-import { ownerOf, serviceOf } from './service-state.ts';
+import { ownerOf, serviceOf } from '../state/service-state.ts';
 import { ownershipClaimIntervals } from '../timeline/timeline.ts';
 
 /** The result of checking one expectation against a run. */

@@ -1,7 +1,7 @@
 // Measures the value that a sentence about a run shows, in the build and again in the browser.
 import { traitsOf, type Instant } from '#model';
-import type { NarratedRun } from '../narration/narrated-run.ts';
-import { startOfRun, timeInRun } from '../timeline/named-times.ts';
+import type { NarratedRun } from '../run/narrated-run.ts';
+import { startOfRun, timeInRun } from '../run/named-times.ts';
 import { findOutages } from '../timeline/timeline.ts';
 import { formatRunMetric, isPointInTimeMetric, type RunMetricName } from './run-metrics.ts';
 

@@ -8,7 +8,7 @@ import {
 } from '#model';
 import type { Interval } from '../timeline/timeline.ts';
 import type { PhaseKey } from '../timeline/failover-phases.ts';
-import { NarratedRun } from '../narration/narrated-run.ts';
+import { NarratedRun } from '../run/narrated-run.ts';
 import { runCostAt, type RunCost } from './run-cost.ts';
 
 /** The downtime, data loss and message counts of a run. Times are in scenario milliseconds. */

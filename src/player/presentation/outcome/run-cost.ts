@@ -1,9 +1,9 @@
 // The cost of a run in numbers. Every text that states downtime or data loss is built from it.
 import type { Instant, Milliseconds } from '#model';
-import type { NarratedRun } from '../narration/narrated-run.ts';
+import type { NarratedRun } from '../run/narrated-run.ts';
 import { findOutages } from '../timeline/timeline.ts';
 import { dataBalanceIn, type DataBalance } from './data-balance.ts';
-import { totalDowntimeOf, type Outage } from './downtime.ts';
+import { totalDowntimeOf, type Outage } from '../state/downtime.ts';
 
 export interface RunCost extends DataBalance {
   readonly downtimeMs: Milliseconds;

@@ -9,10 +9,10 @@ import {
   type Instant,
 } from '#model';
 import { downtimeUntil } from './run-cost.ts';
-import { ownerOf, serviceOf } from './service-state.ts';
+import { ownerOf, serviceOf } from '../state/service-state.ts';
 import type { PhaseKey } from '../timeline/failover-phases.ts';
 import { totalDurationOf } from './outcome.ts';
-import type { NarratedRun } from '../narration/narrated-run.ts';
+import type { NarratedRun } from '../run/narrated-run.ts';
 
 /** The names of the simulation results, such as downtime, that an article can show in its text. */
 export const RUN_METRIC_NAMES = [

@@ -5,7 +5,7 @@ import {
   type Execution,
   type Instant,
 } from '#model';
-import { ownerOf, serviceOf, type ServiceStatus } from './service-state.ts';
+import { ownerOf, serviceOf, type ServiceStatus } from '../state/service-state.ts';
 
 /** A snapshot of the service, owner and replication state at an instant. */
 export interface RunSnapshot extends Partial<PassiveCopyReport> {

@@ -1,6 +1,5 @@
 import {
   countMail,
-  describeCount,
   describeDuration,
   type Instant,
   type Milliseconds,
@@ -8,8 +7,9 @@ import {
   type SimulationEvent,
   type World,
 } from '#model';
-import { deletedMailboxesOf } from '../outcome/data-at-risk.ts';
-import { describeData } from '../outcome/describe-loss.ts';
+import { deletedMailboxesOf } from '../state/data-at-risk.ts';
+import { commitsLostIn } from '../state/lost-transactions.ts';
+import { describeData } from '../phrases/describe-loss.ts';
 
 /** The data lost by a recovery. Edits are mailbox changes other than messages, such as drafts. */
 export interface RecoveryLoss {
@@ -50,18 +50,6 @@ function logsLostIn(events: readonly SimulationEvent[]): number {
   return [...lost.values()].reduce((sum, count) => sum + count, 0);
 }
 
-/**
- * Counts the commits that the forced failovers among the events lost and did not regain. Regaining
- * commits that were lost before these events does not reduce the count.
- */
-export function commitsLostIn(events: readonly SimulationEvent[]): number {
-  return events.reduce(
-    (sum, { kind, values }) =>
-      kind === 'failover-forced' ? Math.max(0, sum - values.regained) + values.gone : sum,
-    0,
-  );
-}
-
 /** The state of a run at an instant, with the events so far. */
 export interface RunSoFar {
   readonly plan: Plan;
@@ -80,13 +68,6 @@ export function lossIn({ plan, world, at, events }: RunSoFar): RecoveryLoss {
     commits: commitsLostIn(events),
     copies: world.databaseCopies.filter(({ movement }) => movement.value === 'removed').length,
   };
-}
-
-/** Returns a sentence if a forced failover left transactions behind. */
-export function describeLostTransactions(commits: number): string {
-  return commits === 0
-    ? ''
-    : `The new primary replica is missing ${describeCount(commits, 'committed transaction')}.`;
 }
 
 /** States the time and data that a recovery would cost. */

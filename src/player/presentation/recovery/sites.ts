@@ -1,6 +1,6 @@
 // A site whose parts are all down is one fault. No part of it can be repaired on its own.
 import { verbOf, type ActionButton, type Plan } from '#model';
-import { siteName } from '../narration/site-names.ts';
+import { siteName } from '../phrases/site-names.ts';
 import type { Fault } from './faults.ts';
 
 export type Site = Plan['scenario']['sites'][number];

@@ -1,4 +1,4 @@
-import { hasSecondCopy } from '../outcome/data-at-risk.ts';
+import { hasSecondCopy } from '../state/data-at-risk.ts';
 import type { Situation } from './trial.ts';
 
 /** True if a part is one of the given disks, their array or a path to that array. */

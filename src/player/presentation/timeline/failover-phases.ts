@@ -9,7 +9,7 @@ import {
   type Plan,
   type World,
 } from '#model';
-import { partitionHostingGroup, hostNodeOf, isNodeRunning } from '../outcome/service-state.ts';
+import { partitionHostingGroup, hostNodeOf, isNodeRunning } from '../state/service-state.ts';
 
 /** The phases of a failure and its recovery. `rest` is normal operation before the failure. */
 export type PhaseKey =

@@ -5,7 +5,7 @@ import {
   isRehomingMailboxes,
   isStartBlocked,
   partitionHostingGroup,
-} from '../outcome/service-state.ts';
+} from '../state/service-state.ts';
 import type { PhaseKey } from './failover-phases.ts';
 
 /**

@@ -20,8 +20,8 @@ import {
   displayedServiceOf,
   canRunGroup,
   type ServiceStatus,
-} from '../outcome/service-state.ts';
-import { narratedEventsOf, type NarratedEvent } from '../narration/narration.ts';
+} from '../state/service-state.ts';
+import { narratedEventsOf, type NarratedEvent } from './narrated-events.ts';
 import { failoverPhaseOf, type PhaseKey } from './failover-phases.ts';
 import {
   timelineStepOfPhase,

@@ -7,7 +7,7 @@ import {
   type TimedAction,
 } from '#model';
 import { causeChainOf } from '../../narration/cause-chain.ts';
-import { failedSiteOf } from '../../narration/site-names.ts';
+import { failedSiteOf } from '../../phrases/site-names.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import type { Situation } from '../../recovery/trial.ts';
 import type { Statement } from '../statement.ts';

@@ -1,8 +1,8 @@
 // The effects of a run on the data.
 import type { TimedAction } from '#model';
-import { deletedMailboxesOf } from '../../outcome/data-at-risk.ts';
+import { deletedMailboxesOf } from '../../state/data-at-risk.ts';
 import { dataBalanceIn } from '../../outcome/data-balance.ts';
-import { listData, type DataAmount } from '../../outcome/describe-loss.ts';
+import { listData, type DataAmount } from '../../phrases/describe-loss.ts';
 import { lossIn } from '../../recovery/recovery-cost.ts';
 import { disksWithDeletedMailboxOf } from '../../recovery/storage-roles.ts';
 import { lossBetween, situationAt, type Situation } from '../../recovery/trial.ts';

@@ -10,9 +10,9 @@ import {
   type Plan,
   type Milliseconds,
 } from '#model';
-import { deletedMailboxesOf, unsavedCommitsIn } from '../../outcome/data-at-risk.ts';
+import { deletedMailboxesOf, unsavedCommitsIn } from '../../state/data-at-risk.ts';
 import { simulatesData, dataBalanceIn } from '../../outcome/data-balance.ts';
-import { endedOutagesIn, totalDowntimeOf } from '../../outcome/downtime.ts';
+import { endedOutagesIn, totalDowntimeOf } from '../../state/downtime.ts';
 import { SETTLING_TIME } from '../../recovery/aftermath.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import type { Recovery } from '../../recovery/recovery-actions.ts';

@@ -1,9 +1,9 @@
 // The diagnosis of a run whose service is online.
 import { isCausedByAction } from '#model';
-import { namesOfComponent } from '../../attention/event-names.ts';
+import { namesOfComponent } from '../../narration/event-names.ts';
 import { layersOfEvent, layersOfPart } from '../../attention/layers.ts';
-import { deletedMailboxesOf } from '../../outcome/data-at-risk.ts';
-import { hasSeparateClusters } from '../../outcome/service-state.ts';
+import { deletedMailboxesOf } from '../../state/data-at-risk.ts';
+import { hasSeparateClusters } from '../../state/service-state.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import { statements, type Diagnosis, type Statement, type Step } from '../statement.ts';
 import { adviceOn } from './advice.ts';

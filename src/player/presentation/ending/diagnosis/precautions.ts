@@ -10,7 +10,7 @@ import {
   traitsOf,
   verbOf,
 } from '#model';
-import { unsavedCommitsIn } from '../../outcome/data-at-risk.ts';
+import { unsavedCommitsIn } from '../../state/data-at-risk.ts';
 import { dataBalanceIn } from '../../outcome/data-balance.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import { switchesOver, type Recovery } from '../../recovery/recovery-actions.ts';

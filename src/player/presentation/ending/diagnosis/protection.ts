@@ -1,7 +1,7 @@
 // Tests a cluster's protection by simulating the failure of its servers and their cables.
 import { cableId, sqlServerId, type Plan, type World } from '#model';
 import { memoise } from '../../memoise.ts';
-import { activeNodesOf } from '../../outcome/service-state.ts';
+import { activeNodesOf } from '../../state/service-state.ts';
 import { initialSituationOf, outageAfter, type Situation } from '../../recovery/trial.ts';
 import type { Statement } from '../statement.ts';
 import type { DiagnosisContext } from './context.ts';

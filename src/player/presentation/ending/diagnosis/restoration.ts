@@ -9,9 +9,9 @@ import {
   type SimulationEvent,
   type TimedAction,
 } from '#model';
-import type { NarratedRun } from '../../narration/narrated-run.ts';
+import type { NarratedRun } from '../../run/narrated-run.ts';
 import { runCostAt } from '../../outcome/run-cost.ts';
-import { hostNodeOf } from '../../outcome/service-state.ts';
+import { hostNodeOf } from '../../state/service-state.ts';
 import { faultsIn } from '../../recovery/faults.ts';
 import { isNeededStorage, isPassiveStorage } from '../../recovery/storage-roles.ts';
 import { situationAt } from '../../recovery/trial.ts';

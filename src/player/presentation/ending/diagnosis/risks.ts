@@ -1,6 +1,6 @@
 // The redundancy that is missing while the service is online.
 import { formatAction, passiveCopyReportOf, predictDiskFullTime, verbOf } from '#model';
-import { hasSecondCopy } from '../../outcome/data-at-risk.ts';
+import { hasSecondCopy } from '../../state/data-at-risk.ts';
 import { canSwitchOver } from '../../recovery/recovery-actions.ts';
 import {
   initialSituationOf,

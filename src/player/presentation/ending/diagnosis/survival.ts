@@ -1,6 +1,6 @@
 // The findings about a service that is online: the part that absorbed a fault, or the last change.
 import { getOrThrow, logPositionOf, replicationStateOf, type SimulationEvent } from '#model';
-import { hostNodeOf } from '../../outcome/service-state.ts';
+import { hostNodeOf } from '../../state/service-state.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import { isPassiveStorage } from '../../recovery/storage-roles.ts';
 import type { Situation } from '../../recovery/trial.ts';

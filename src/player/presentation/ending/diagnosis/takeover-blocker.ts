@@ -1,5 +1,5 @@
 import { canActivateCopy, getPassiveCopy } from '#model';
-import { hasSecondCopy } from '../../outcome/data-at-risk.ts';
+import { hasSecondCopy } from '../../state/data-at-risk.ts';
 import type { Situation } from '../../recovery/trial.ts';
 import { lastOf } from './events.ts';
 

@@ -1,7 +1,7 @@
 // How an ending opens while the service is online: the result, and then the cause before its effect.
 import { passiveCopyReportOf, verbOf } from '#model';
-import { hasSecondCopy } from '../../outcome/data-at-risk.ts';
-import { hasSeparateClusters, isSplitBrain } from '../../outcome/service-state.ts';
+import { hasSecondCopy } from '../../state/data-at-risk.ts';
+import { hasSeparateClusters, isSplitBrain } from '../../state/service-state.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import type { Situation } from '../../recovery/trial.ts';
 import { statements, type Diagnosis, type Statement } from '../statement.ts';

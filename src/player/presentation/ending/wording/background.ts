@@ -8,7 +8,7 @@ import {
   SECOND,
   type Milliseconds,
 } from '#model';
-import { describeData } from '../../outcome/describe-loss.ts';
+import { describeData } from '../../phrases/describe-loss.ts';
 import type { Recovery } from '../../recovery/recovery-actions.ts';
 import { ADMIN_RESPONSE_MS, REPAIR_TIME_MS } from '../../recovery/waits.ts';
 import { describeSeconds } from '../../timeline/outage-breakdown.ts';

@@ -13,7 +13,7 @@ import {
   type Milliseconds,
   type Plan,
 } from '#model';
-import { describeData, listData, type DataAmount } from '../../outcome/describe-loss.ts';
+import { describeData, listData, type DataAmount } from '../../phrases/describe-loss.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import type { Clauses, With } from './names.ts';
 

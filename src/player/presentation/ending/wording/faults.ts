@@ -1,6 +1,6 @@
 // States faults, in as few clauses as possible.
 import { describeList, traitsOf, type Plan } from '#model';
-import { siteName } from '../../narration/site-names.ts';
+import { siteName } from '../../phrases/site-names.ts';
 import { firstOfEachPart, type Fault, type FaultCondition } from '../../recovery/faults.ts';
 import { isPoweredOff } from '../../recovery/sites.ts';
 import { MAX_NAMED_PARTS, partName } from './names.ts';

@@ -15,7 +15,7 @@ import {
   type Milliseconds,
   type Plan,
 } from '#model';
-import type { DataAmount } from '../../outcome/describe-loss.ts';
+import type { DataAmount } from '../../phrases/describe-loss.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import type { Recovery } from '../../recovery/recovery-actions.ts';
 

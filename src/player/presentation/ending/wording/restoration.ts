@@ -7,7 +7,7 @@ import {
   type Action,
   type Milliseconds,
 } from '#model';
-import { siteName } from '../../narration/site-names.ts';
+import { siteName } from '../../phrases/site-names.ts';
 import { isService } from '../../recovery/faults.ts';
 import type { Site } from '../../recovery/sites.ts';
 import { MAX_NAMED_PARTS, type Clauses, type With } from './names.ts';

@@ -14,7 +14,7 @@ import {
   type Plan,
   type World,
 } from '#model';
-import { partitionHostingGroup } from '../../outcome/service-state.ts';
+import { partitionHostingGroup } from '../../state/service-state.ts';
 import { REPLICATION_SERVICE_DEFINITION, componentDefinitionsOf } from './component-definitions.ts';
 import type { ComponentMenuView, SelectableDiagramElement } from './component-menu-view.ts';
 import { siteMenusOf } from '../sites.ts';

@@ -6,7 +6,7 @@ import {
   type Plan,
   type World,
 } from '#model';
-import { partitionOfNode } from '../../outcome/service-state.ts';
+import { partitionOfNode } from '../../state/service-state.ts';
 import { diagramNameOf } from '../diagram-names.ts';
 import type { FailoverConditionView } from '../types.ts';
 

@@ -13,7 +13,7 @@ import {
   type Plan,
   type World,
 } from '#model';
-import { isNodeRunning } from '../../outcome/service-state.ts';
+import { isNodeRunning } from '../../state/service-state.ts';
 import { MAX_COLUMNS } from '../diagram-layout.ts';
 import { diagramNameOf } from '../diagram-names.ts';
 import { nodeConnectionViews } from '../traffic/node-connections.ts';

@@ -8,7 +8,7 @@ import {
   type Plan,
   type World,
 } from '#model';
-import { hostNodeOf, isNodeRunning } from '../../outcome/service-state.ts';
+import { hostNodeOf, isNodeRunning } from '../../state/service-state.ts';
 import type { VotesView, VoteView } from '../types.ts';
 
 /** The fewest votes worth showing without dynamic quorum. With fewer, any failure loses quorum. */

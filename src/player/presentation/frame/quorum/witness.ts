@@ -6,7 +6,7 @@ import {
   type World,
   type Execution,
 } from '#model';
-import { describeElapsedTime } from '../../timeline/elapsed-time.ts';
+import { describeElapsedTime } from '../../phrases/elapsed-time.ts';
 import { diagramNameOf } from '../diagram-names.ts';
 import type { WitnessView } from '../types.ts';
 

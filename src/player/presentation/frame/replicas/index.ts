@@ -10,7 +10,7 @@ import {
   type World,
 } from '#model';
 import type { Timeline } from '../../timeline/timeline.ts';
-import { ownerOf } from '../../outcome/service-state.ts';
+import { ownerOf } from '../../state/service-state.ts';
 import { replicaViewOf, replicationLinkViews } from './replica-views.ts';
 import { timeoutStatesOf } from './timeouts.ts';
 import { timeoutCountdownView } from './timeout-countdowns.ts';

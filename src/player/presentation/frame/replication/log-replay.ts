@@ -1,5 +1,5 @@
 import { databaseFilesOf, getResourceState, type Instant, type Plan, type World } from '#model';
-import { partitionHostingGroup } from '../../outcome/service-state.ts';
+import { partitionHostingGroup } from '../../state/service-state.ts';
 import { animationProgress } from '../animation-progress.ts';
 import { stackOf } from './log-files.ts';
 import type { LogReplayView } from './log-shipping-view.ts';

@@ -10,7 +10,7 @@ import {
   type World,
   type PassiveCopyContext,
 } from '#model';
-import { partitionHostingGroup } from '../../outcome/service-state.ts';
+import { partitionHostingGroup } from '../../state/service-state.ts';
 import { countLogsReplayedDuringMount } from '../resources/resource-boxes.ts';
 import { logStreamView } from './log-stream.ts';
 import { recentlyDiscardedLogs } from './log-files.ts';

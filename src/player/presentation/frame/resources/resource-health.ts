@@ -8,7 +8,7 @@ import {
   type ResolvedResource,
   type World,
 } from '#model';
-import { isNodeRunning } from '../../outcome/service-state.ts';
+import { isNodeRunning } from '../../state/service-state.ts';
 import type { ResourceBoxBeforeLayout } from './resource-stack.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { canAccessDisk, getById, type Instant, type Plan, type World } from '#model';
-import { isNodeRunning } from '../../outcome/service-state.ts';
+import { isNodeRunning } from '../../state/service-state.ts';
 import { animationProgress } from '../animation-progress.ts';
 import { arbitratingNodeOf } from '../quorum/witness.ts';
 import type { DiskLockView, DiskView } from './disk-view.ts';

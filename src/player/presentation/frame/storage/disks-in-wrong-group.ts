@@ -5,7 +5,7 @@ import {
   type ResolvedResourceGroup,
   type World,
 } from '#model';
-import { partitionOfNode } from '../../outcome/service-state.ts';
+import { partitionOfNode } from '../../state/service-state.ts';
 import { diskViews } from './storage.ts';
 import type { DisksInWrongGroupView } from '../types.ts';
 

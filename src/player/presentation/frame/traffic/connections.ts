@@ -8,7 +8,7 @@ import {
   type Plan,
   type World,
 } from '#model';
-import { partitionOfNode, serviceOf } from '../../outcome/service-state.ts';
+import { partitionOfNode, serviceOf } from '../../state/service-state.ts';
 import { diagramNameOf } from '../diagram-names.ts';
 import { failedComponentsOf, failedPowerFeedsOf } from '../failed-components.ts';
 import { isRenewing } from '../storage/disk-locks.ts';

@@ -5,7 +5,7 @@ import {
   type Plan,
   type World,
 } from '#model';
-import { isNodeRunning } from '../../outcome/service-state.ts';
+import { isNodeRunning } from '../../state/service-state.ts';
 import type { NodeConnectionView } from '../quorum/heartbeat-view.ts';
 
 /** Returns each node's connection to a network. */

@@ -15,7 +15,7 @@ import {
   type Plan,
   type World,
 } from '#model';
-import { hostNodeOf, isNodeRunning, nodesClaimingOwnership } from '../../outcome/service-state.ts';
+import { hostNodeOf, isNodeRunning, nodesClaimingOwnership } from '../../state/service-state.ts';
 import { isSwitchDown, storagePathViews } from './connections.ts';
 import { hasDagDatabases } from '../replication/dag-databases.ts';
 import type { RequestRouteView, TrafficView } from './traffic-view.ts';

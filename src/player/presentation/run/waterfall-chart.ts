@@ -1,8 +1,8 @@
 import type { Instant, Milliseconds } from '#model';
-import { intervalValueAtTime } from './timeline.ts';
-import type { ServiceStatus } from '../outcome/service-state.ts';
-import type { TimelineStep } from './timeline-steps.ts';
-import type { NarratedRun } from '../narration/narrated-run.ts';
+import { intervalValueAtTime } from '../timeline/timeline.ts';
+import type { ServiceStatus } from '../state/service-state.ts';
+import type { TimelineStep } from '../timeline/timeline-steps.ts';
+import type { NarratedRun } from './narrated-run.ts';
 
 /** Returns the steps from the first action onwards, without the idle time after a recovery. */
 export function timelineStepsAfterFirstAction({

@@ -1,7 +1,7 @@
 // An article refers to a time in a run by its distance from the first action, or by a name.
 import { parseDuration, type EventKind, type Instant, type Milliseconds } from '#model';
-import type { NarratedRun } from '../narration/narrated-run.ts';
-import type { PhaseKey } from './failover-phases.ts';
+import type { NarratedRun } from './narrated-run.ts';
+import type { PhaseKey } from '../timeline/failover-phases.ts';
 
 /** The phases of a failover, in order. As a time, a phase means its start. */
 const NAMED_PHASES = [

@@ -1,8 +1,8 @@
 import type { Milliseconds } from '#model';
-import { intervalValueAtTime, findOutages } from './timeline.ts';
-import type { ServiceStatus } from '../outcome/service-state.ts';
-import type { TimelineStepKind } from './timeline-steps.ts';
-import type { NarratedRun } from '../narration/narrated-run.ts';
+import { intervalValueAtTime, findOutages } from '../timeline/timeline.ts';
+import type { ServiceStatus } from '../state/service-state.ts';
+import type { TimelineStepKind } from '../timeline/timeline-steps.ts';
+import type { NarratedRun } from './narrated-run.ts';
 
 /** The part of a recovery step that falls within an outage, timed from the first action. */
 export interface DowntimeStep {

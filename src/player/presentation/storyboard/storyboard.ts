@@ -6,10 +6,10 @@ import { stopTimesOf } from '../ending/stop-time.ts';
 import type { Ending } from '../ending/types.ts';
 import type { Frame } from '../frame/types.ts';
 import { explainKeyMoment, keyMomentsOf, type KeyMoment } from '../key-moments/key-moments.ts';
-import { describeCosts } from '../outcome/describe-costs.ts';
-import { describeElapsedTime } from '../timeline/elapsed-time.ts';
-import { sentenceFor, logLevelOf } from './event-messages.ts';
-import type { NarratedRun } from './narrated-run.ts';
+import { describeCosts } from '../ending/describe-costs.ts';
+import { describeElapsedTime } from '../phrases/elapsed-time.ts';
+import { sentenceFor, logLevelOf } from '../narration/event-messages.ts';
+import type { NarratedRun } from '../run/narrated-run.ts';
 
 export interface TranscriptLine extends Sentence {
   readonly time: string;

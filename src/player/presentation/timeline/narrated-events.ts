@@ -14,11 +14,15 @@ import {
   type EventOf,
   type Plan,
 } from '#model';
-import { namesOfComponent, namesOfEvent } from '../attention/event-names.ts';
-import { eventToDescribe, explainInCaption, isDagResourceEvent } from './caption-details.ts';
-import { describeActionEvents } from './reader-actions.ts';
-import { eventMessageWithoutEventIds, logLevelOf } from './event-messages.ts';
-import type { TimelineStep } from '../timeline/timeline-steps.ts';
+import { namesOfComponent, namesOfEvent } from '../narration/event-names.ts';
+import {
+  eventToDescribe,
+  explainInCaption,
+  isDagResourceEvent,
+} from '../narration/caption-details.ts';
+import { describeActionEvents } from '../narration/reader-actions.ts';
+import { eventMessageWithoutEventIds, logLevelOf } from '../narration/event-messages.ts';
+import type { TimelineStep } from './timeline-steps.ts';
 
 /** A caption that describes a simulation event, displayed from `at` until the next caption. */
 export interface NarratedEvent {

@@ -1,7 +1,7 @@
 import type { Instant } from '#model';
-import type { Ending } from '../ending/types.ts';
-import type { NarratedRun } from '../narration/narrated-run.ts';
-import { runCostsAt } from './cost-labels.ts';
+import type { Ending } from './types.ts';
+import type { NarratedRun } from '../run/narrated-run.ts';
+import { runCostsAt } from '../outcome/cost-labels.ts';
 
 const WAITS = {
   repair: 'until repaired',

@@ -1,6 +1,6 @@
 import type { EventKind } from '#model';
 import type { NarratedRun } from './narrated-run.ts';
-import type { NarratedEvent } from './narration.ts';
+import type { NarratedEvent } from '../timeline/narrated-events.ts';
 
 const DECIDING_EVENTS: readonly EventKind[] = [
   'quorum-forced',
