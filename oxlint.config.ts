@@ -96,7 +96,7 @@ export default defineConfig({
       },
     },
     {
-      files: ['src/model/**'],
+      files: ['src/{helpers,model}/**'],
       rules: {
         'eslint/no-restricted-properties': ['error', NO_CLOCK, NO_INEXACT_MATH],
         'eslint-js/no-restricted-syntax': ['error', NO_DATE_OBJECT, NO_POWER],

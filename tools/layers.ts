@@ -6,7 +6,8 @@ import type { OxlintOverride } from 'oxlint';
 /** Forbidden imports, as a regular expression or as patterns in the style of .gitignore. */
 type Ban = ({ regex: string } | { group: string[] }) & { message: string };
 
-// A layer has the name of its entry point in the `imports` field of package.json.
+// A layer has the name of its entry point in the `imports` field of package.json. Every layer may
+// import `helpers`, so it is not listed.
 const PURE_CORE = ['model', 'presentation', 'availability', 'widgets', 'search'];
 const CORE = [...PURE_CORE, 'stores', 'authoring', 'site', 'styles', 'components'];
 const EXTRAS = ['text-tables', 'log-analyzer', 'playground'];
@@ -33,12 +34,12 @@ const ONLY_ARTICLE_INDEX: Ban = {
 function allow(folder: string, layers: readonly string[], ...bans: Ban[]): OxlintOverride {
   const forbidden = LAYERS.filter((layer) => !layers.includes(layer));
   const otherFolders = folder.startsWith('src/')
-    ? [...LAYERS, 'player', 'extras', 'cli'].join('|')
+    ? [...LAYERS, 'helpers', 'player', 'extras', 'cli'].join('|')
     : 'src';
   const patterns = [
     {
       regex: `^#(${forbidden.join('|')})(/|$)`,
-      message: `${folder} may import ${layers.join(', ') || 'no other layer'}.`,
+      message: `${folder} may import only ${['helpers', ...layers].join(', ')}.`,
     },
     {
       regex: String.raw`^(\.\./)+(${otherFolders}|tests)/`,
@@ -95,6 +96,7 @@ function presentationRule(name: string, position: number): OxlintOverride {
 
 /** For a file in several of these folders, only the last entry counts. */
 export const layerOverrides: OxlintOverride[] = [
+  allow('src/helpers', [], NO_PARENT),
   allow('src/model', []),
   allow('src/player/presentation', ['model']),
   ...PRESENTATION_FOLDERS.map(presentationRule),

@@ -1,6 +1,7 @@
 // Entry point of npm run check:content, which reports the same content problems as the build.
 import './setup/require-node.mjs';
 import type { AstroUserConfig } from 'astro';
+import { describeCount } from '#helpers';
 import {
   adoptMarkdownSyntax,
   checkContent,
@@ -8,7 +9,6 @@ import {
   groupByMissingPage,
   withoutWarnings,
 } from '#authoring';
-import { describeCount } from '#model';
 
 const configUrl = new URL('../../astro.config.mjs', import.meta.url);
 const { default: config } = (await import(configUrl.href)) as { default: AstroUserConfig };

@@ -1,4 +1,4 @@
-import { getOrThrow } from './core/kernel/lookup.ts';
+import { getOrThrow } from '#helpers';
 import type { Refusal } from './core/wording/refusals.ts';
 import type { ResolvedResource } from './core/scenario/group-plan.ts';
 import type {

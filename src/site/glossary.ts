@@ -1,5 +1,5 @@
+import { memoise } from '#helpers';
 import { readGlossary, type GlossaryTerm } from '#authoring';
-import { memoise } from '#presentation';
 
 /**
  * Reads the glossary once for each page, however many terms the page links to. The dev server makes

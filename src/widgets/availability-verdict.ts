@@ -1,4 +1,4 @@
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import { countNines, formatAvailability, formatDowntime } from './availability-format.ts';
 import type { FigureVerdict } from './verdict.ts';
 

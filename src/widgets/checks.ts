@@ -1,10 +1,9 @@
+import { capitalised, getById } from '#helpers';
 import {
   cableId,
   canAccessDisk,
   canReachStorageArray,
-  capitalised,
   describeDuration,
-  getById,
   getGroupState,
   getResourceState,
   isConnectedToNetwork,

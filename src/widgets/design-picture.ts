@@ -1,11 +1,5 @@
-import {
-  describeCount,
-  describeDuration,
-  describeList,
-  planOf,
-  type Plan,
-  type Scenario,
-} from '#model';
+import { describeCount, describeList } from '#helpers';
+import { describeDuration, planOf, type Plan, type Scenario } from '#model';
 
 export interface DesignServer {
   /** The label of the server, such as `Passive`. */

@@ -1,5 +1,6 @@
+import { memoise } from '#helpers';
 import { actionsOfScriptedRun, planOf, type Instant, type Plan, type Scenario } from '#model';
-import { memoise, narrateRun, type NarratedRun } from '#presentation';
+import { narrateRun, type NarratedRun } from '#presentation';
 import type { InspectedCluster } from './checks.ts';
 
 /** Runs are cached by plan, so each scenario must keep the same one. */

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { projectRoot } from '../../src/cli/tools/run-tool.ts';
 
 const pureFolders = [
+  'src/helpers',
   'src/model',
   'src/player/presentation',
   'src/widgets',
@@ -53,6 +54,7 @@ const MISTAKES = [
   ['src/player/presentation/frame/quorum/later.ts', "import '../../ending/ending.ts';", IMPORT],
   ['src/site/search/parent.ts', "import '../configuration.ts';", IMPORT],
   ['src/model/upwards.ts', "import '#presentation';", IMPORT],
+  ['src/helpers/upwards.ts', "import '#model';", IMPORT],
   ['src/authoring/bypass.ts', "import '../model/run/execute.ts';", IMPORT],
   ['components/site/extra.ts', "import '../extras/a.ts';", IMPORT],
   ['components/site/Extra.astro', "---\nimport '#playground';\n---", IMPORT],
@@ -173,7 +175,7 @@ test('oxlint allows clocks and randomness in src/player/stores', () => {
   expect(brokenRulesIn('src/player/stores/impure.ts')).toEqual([]);
 });
 
-test('oxlint bans Math functions whose results vary between JavaScript engines, in src/model only', () => {
+test('oxlint bans Math functions whose results vary between JavaScript engines, in the model but not above it', () => {
   expect(brokenRulesIn('src/model/inexact.ts')).toEqual([PROPERTY]);
   expect(brokenRulesIn('src/player/presentation/inexact.ts')).toEqual([]);
 });

@@ -1,9 +1,10 @@
 // The series gives some results in rounded words, which no `<Reading>` can compute. If a change to
 // the model fails a test here, correct the part of the series that the test names.
 import { expect, test } from 'vitest';
+import { getById } from '#helpers';
 import { loadBuiltInScenario } from '#authoring';
 import { availabilityStatsOf } from '#availability';
-import { HOUR, MINUTE, getById, planOf, runTry } from '#model';
+import { HOUR, MINUTE, planOf, runTry } from '#model';
 import { outcomeOf } from '#presentation';
 import { simulateThresholds } from '#widgets/failover-steps/index.ts';
 import { SWEEPS, type Sweep } from '#widgets/replication-limits/index.ts';

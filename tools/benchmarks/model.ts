@@ -1,5 +1,6 @@
 // Benchmarks the simulation model. run.ts bundles and starts this file.
-import { execute, sum, worldAt } from '#model';
+import { sum } from '#helpers';
+import { execute, worldAt } from '#model';
 import { createYearSimulator } from '#availability';
 import { clusterScenario } from '../../tests/model/support/scenario.ts';
 import { heapBytesOf } from './memory.ts';

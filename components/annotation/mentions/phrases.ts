@@ -1,5 +1,5 @@
 // Finds the names of diagram parts in an article's text.
-import { asPattern } from '#model';
+import { asPattern } from '#helpers';
 import { partsNamed, type Frame, type PartName } from '#presentation';
 
 /** The phrases that mean each name, as patterns. A plural `s` is also accepted. */

@@ -1,6 +1,6 @@
 import type { TargetedInputEvent, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { describeList } from '#model';
+import { describeList } from '#helpers';
 import {
   completeFindings,
   fitsPasteLimit,

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useContext } from 'preact/hooks';
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import type { FailureReport, FailureResult, ResultChange } from '#playground';
 import { ResultLegend } from '../../shared/results/ResultLegend.tsx';
 import { DATA_LOSS_NOTE } from '../../shared/results/ResultText.tsx';

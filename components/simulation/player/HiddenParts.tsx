@@ -1,8 +1,9 @@
+import { describeList } from '#helpers';
 import { intervalValueAtTime, type Frame } from '#presentation';
 import { isAtEnding, type SimulationView } from '#stores';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { describeList, nameOf, type Plan } from '#model';
+import { nameOf, type Plan } from '#model';
 import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 
 /** Returns the server that the current step is about. After a failover, the default is the new owner. */

@@ -1,4 +1,4 @@
-import { describeList } from '#model';
+import { describeList } from '#helpers';
 import type { ResourceBoxView } from '#presentation';
 import type { ResourceHistory } from '#widgets/failover-steps/index.ts';
 

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import { QUORUM_PRODUCTS, SITE_NAMES, type QuorumProductId } from '#widgets/quorum-votes/index.ts';
 import { SettingsRow } from '../../shared/controls/FigureFrame.tsx';
 import { SegmentedControl } from '../../shared/controls/SegmentedControl.tsx';

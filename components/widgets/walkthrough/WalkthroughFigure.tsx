@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import { isKeepingUp, type StorageGroupCopyView } from '#presentation';
 import type { WalkthroughSource, WalkthroughStep } from '#widgets/walkthrough/index.ts';
 import { AnimationSwitch } from '../../shared/controls/AnimationSwitch.tsx';

@@ -1,6 +1,7 @@
+import { memoise } from '#helpers';
 import { planOf, runTry, isWordLikeId, type Scenario, type ScriptedRun } from '#model';
 import type { ScenarioProblem } from '#model/schema';
-import { describeFailedExpectations, memoise, refusalsOf } from '#presentation';
+import { describeFailedExpectations, refusalsOf } from '#presentation';
 import type { ContentFolder } from '../content-files.ts';
 import type { Problem } from '../problems.ts';
 import { describeRefusedActions } from '../refused-actions.ts';

@@ -1,4 +1,4 @@
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import type { PostToImport } from './slugs-and-links.ts';
 import type { ImportReportEntry, Post, ImportWarning } from './types.ts';
 

@@ -1,6 +1,6 @@
+import { getById } from '#helpers';
 import {
   getGroupState,
-  getById,
   getResourceState,
   isReportedAsJoining,
   type Instant,

@@ -2,9 +2,9 @@ import { join, posix } from 'node:path';
 import { build, type OutputChunk } from 'rolldown';
 import type { VitePlugin } from './vite-plugin.ts';
 
-const SOURCE_FOLDERS = ['src/model/', 'src/player/presentation/'];
+const SOURCE_FOLDERS = ['src/helpers/', 'src/model/', 'src/player/presentation/'];
 /** Every entry point of these folders. One that is missing would load a second copy of its modules. */
-const ENTRY_POINTS = ['#model', '#model/parameters', '#model/schema', '#presentation'];
+const ENTRY_POINTS = ['#helpers', '#model', '#model/parameters', '#model/schema', '#presentation'];
 /** No such folder exists. Source maps are relative to it, so the debugger shows the real paths. */
 const BUNDLE_FOLDER = '/@preview-bundle/';
 

@@ -1,4 +1,4 @@
-import { getById } from '../core/kernel/lookup.ts';
+import { getById } from '#helpers';
 import type { EventHandlers, Node, EventOf, RunContext } from '../subsystem.ts';
 import { scheduleGroupReconcileInAllPartitions } from './groups/group-context.ts';
 import { interruptResourceTransition } from './groups/resource-lifecycle.ts';

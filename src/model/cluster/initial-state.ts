@@ -1,5 +1,5 @@
+import { getOrThrow } from '#helpers';
 import { initialValueWithoutCause, INITIAL_EVENT_ID } from '../core/kernel/value-with-cause.ts';
-import { getOrThrow } from '../core/kernel/lookup.ts';
 import type { ResolvedResourceGroup, ResolvedResource } from '../core/scenario/group-plan.ts';
 import { cableId } from '../core/scenario/components.ts';
 import type { Plan } from '../core/scenario/plan.ts';

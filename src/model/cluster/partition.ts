@@ -1,4 +1,4 @@
-import { getById } from '../core/kernel/lookup.ts';
+import { getById } from '#helpers';
 import type { ResolvedResourceGroup, ResolvedResource } from '../core/scenario/group-plan.ts';
 import type { Node, World } from '../subsystem.ts';
 import type { ClusterGroup, ClusterResource, Partition } from './state.ts';

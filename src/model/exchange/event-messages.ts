@@ -1,3 +1,4 @@
+import { describeCount } from '#helpers';
 import {
   defineDetailLevelMessage,
   defineLogOnlyMessage,
@@ -11,7 +12,6 @@ import {
   turningPoint,
   type Headline,
 } from '../core/wording/headlines.ts';
-import { describeCount } from '../core/wording/counts-and-lists.ts';
 import {
   groupName,
   nameForUseMidSentence,

@@ -1,6 +1,6 @@
+import { getOrThrow } from '#helpers';
 import { groupTaskHandler, resourceTaskHandler, resourceActionHandler } from '../handlers.ts';
 import { TASK_PRIORITY } from '../core/kernel/instant.ts';
-import { getOrThrow } from '../core/kernel/lookup.ts';
 import { nameForUseMidSentence, nameOf } from '../core/wording/names.ts';
 import type {
   Actions,

@@ -1,10 +1,10 @@
+import { getById, getOrThrow } from '#helpers';
 import { getResourceContext, type ResourceContext } from '../cluster/groups/group-context.ts';
 import { failResource } from '../cluster/groups/resource-lifecycle.ts';
 import { getGroupState, partitionOf, getResourceState } from '../cluster/partition.ts';
 import type { Partition } from '../cluster/state.ts';
 import { canAccessDisk } from '../hardware/reachability.ts';
 import type { EventId } from '../core/kernel/value-with-cause.ts';
-import { getOrThrow, getById } from '../core/kernel/lookup.ts';
 import {
   eventReasonForUserAction,
   every,

@@ -1,8 +1,8 @@
 // Interrupts or pauses backups and restores when their server, disk or group changes state.
+import { getById, getOrThrow } from '#helpers';
 import { getGroupState, partitionOf } from '../cluster/partition.ts';
 import { canAccessDisks } from '../hardware/reachability.ts';
 import type { EventId } from '../core/kernel/value-with-cause.ts';
-import { getById, getOrThrow } from '../core/kernel/lookup.ts';
 import type { ResolvedResource } from '../core/scenario/group-plan.ts';
 import type { RunContext } from '../subsystem.ts';
 import { databaseFilesOf } from './state.ts';

@@ -1,7 +1,6 @@
+import { capitalised, getById, getOrThrow } from '#helpers';
 import type { ValueWithCause } from '../core/kernel/value-with-cause.ts';
-import { getOrThrow, getById } from '../core/kernel/lookup.ts';
 import {
-  capitalised,
   diskName,
   diskNameWithPurpose,
   nameForUseMidSentence,

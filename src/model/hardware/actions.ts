@@ -1,4 +1,4 @@
-import { getById } from '../core/kernel/lookup.ts';
+import { getById } from '#helpers';
 import { representsSite } from '../core/scenario/plan.ts';
 import type { Actions } from '../subsystem.ts';
 import { nodeActionHandler } from '../handlers.ts';

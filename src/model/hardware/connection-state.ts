@@ -1,4 +1,4 @@
-import { getOrThrow } from '../core/kernel/lookup.ts';
+import { getOrThrow } from '#helpers';
 import type { Refusal } from '../core/wording/refusals.ts';
 import { cableId } from '../core/scenario/components.ts';
 import type { Plan } from '../core/scenario/plan.ts';

@@ -1,4 +1,4 @@
-import { getOrThrow, getById } from '../core/kernel/lookup.ts';
+import { getById, getOrThrow } from '#helpers';
 import type { Refusal } from '../core/wording/refusals.ts';
 import type { EventPayloads, RunContext, World } from '../subsystem.ts';
 import { setComponentState, cloneStateMapBeforeWrite } from './set-component-state.ts';

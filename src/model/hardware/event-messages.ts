@@ -1,6 +1,6 @@
+import { getById, getOrThrow } from '#helpers';
 import { isCausedByAction } from '../core/kernel/rule.ts';
 import { defineLogOnlyMessage, defineUndetectedFaultMessage } from '../handlers.ts';
-import { getOrThrow, getById } from '../core/kernel/lookup.ts';
 import { representsSite, type ResolvedStoragePath, type Plan } from '../core/scenario/plan.ts';
 import { fault, happensTo, repair, type Headline } from '../core/wording/headlines.ts';
 import {

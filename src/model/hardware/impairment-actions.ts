@@ -1,4 +1,4 @@
-import { getById } from '../core/kernel/lookup.ts';
+import { getById } from '#helpers';
 import { cableId } from '../core/scenario/components.ts';
 import type {
   ActionDefinition,

@@ -1,5 +1,5 @@
+import { getOrThrow, recordFromKeys } from '#helpers';
 import { initialValueWithoutCause, type ValueWithCause } from '../core/kernel/value-with-cause.ts';
-import { recordFromKeys, getOrThrow } from '../core/kernel/lookup.ts';
 import { networkCableIds, storagePathsOf } from '../core/scenario/components.ts';
 import type { Plan } from '../core/scenario/plan.ts';
 import { NO_IMPAIRMENTS } from './packet-delivery.ts';

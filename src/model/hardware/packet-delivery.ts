@@ -1,4 +1,4 @@
-import { getOrThrow } from '../core/kernel/lookup.ts';
+import { getOrThrow } from '#helpers';
 import {
   anyOf,
   every,

@@ -1,5 +1,4 @@
-import { getOrThrow, getById } from '../core/kernel/lookup.ts';
-import { describeList } from '../core/wording/counts-and-lists.ts';
+import { describeList, getById, getOrThrow } from '#helpers';
 import { cableId } from '../core/scenario/components.ts';
 import type { Node, RunContext } from '../subsystem.ts';
 import { canReachStorageArray, isConnectedToNetwork, hasStoragePath } from './reachability.ts';

@@ -1,5 +1,5 @@
+import { getOrThrow } from '#helpers';
 import type { ValueWithCause } from '../core/kernel/value-with-cause.ts';
-import { getOrThrow } from '../core/kernel/lookup.ts';
 import { causeIdsOf } from '../core/kernel/rule.ts';
 import { refuseAlreadyInState, type Refusal } from '../core/wording/refusals.ts';
 import type { EventKind, EventPayloads, RunContext, World } from '../subsystem.ts';

@@ -1,4 +1,4 @@
-import { describeList } from '../core/wording/counts-and-lists.ts';
+import { describeList } from '#helpers';
 import type { Milliseconds } from '../core/kernel/instant.ts';
 import type { ClusterComponent, ClusterComponentKind } from '../core/scenario/components.ts';
 import type { Action } from '../subsystem.ts';

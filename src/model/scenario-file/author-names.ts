@@ -1,6 +1,7 @@
 // Translates between server IDs and the names that an author writes and reads.
+import { asPattern } from '#helpers';
 import { serversOf, withServerIds, type ServerNameContext } from '../run/actions/server-ids.ts';
-import { asPattern, isWordLikeId } from '../core/wording/server-names.ts';
+import { isWordLikeId } from '../core/wording/server-names.ts';
 
 /**
  * Replaces server IDs with names in a message for an author. Unlike `withServerNames`, it includes

@@ -1,9 +1,9 @@
+import { describeCount, describeList } from '#helpers';
 import { buildResourceGroupConfig } from '../core/scenario/group-plan.ts';
 import { componentsById } from '../core/scenario/components.ts';
 import { isWindows2008OrLater, isWindows2016OrLater } from '../core/scenario/windows-versions.ts';
 import type { GroupDefinition, NetworkDefinition, Scenario } from '../core/scenario/types.ts';
 import { usesRemoteWitness, witnessTypeOf } from '../core/witnesses/index.ts';
-import { describeCount, describeList } from '../core/wording/counts-and-lists.ts';
 
 /** Returns warnings about a configuration that is valid but unsupported or unwise. */
 type WarningCheck = (scenario: Scenario) => string | readonly string[];

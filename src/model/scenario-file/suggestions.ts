@@ -1,5 +1,5 @@
 import { distance } from 'fastest-levenshtein';
-import { describeList } from '../core/wording/counts-and-lists.ts';
+import { describeList } from '#helpers';
 
 const MAX_LISTED_NAMES = 14;
 

@@ -1,7 +1,6 @@
+import { describeCount, getById } from '#helpers';
 import type { EventId } from '../core/kernel/value-with-cause.ts';
-import { getById } from '../core/kernel/lookup.ts';
 import { eventReasonForUserAction } from '../core/kernel/rule.ts';
-import { describeCount } from '../core/wording/counts-and-lists.ts';
 import {
   refuseAlreadyInState,
   createRefusal,

@@ -1,3 +1,4 @@
+import { describeCount, describeList } from '#helpers';
 import { groupEventMessages } from '../cluster/groups/event-messages.ts';
 import { exchangeEventMessages } from '../exchange/event-messages.ts';
 import { defineLogOnlyMessage, defineUndetectedFaultMessage } from '../handlers.ts';
@@ -12,7 +13,6 @@ import {
   turningPoint,
   type Headline,
 } from '../core/wording/headlines.ts';
-import { describeCount, describeList } from '../core/wording/counts-and-lists.ts';
 import { nameOf } from '../core/wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../core/wording/time.ts';
 import type { Plan } from '../core/scenario/plan.ts';

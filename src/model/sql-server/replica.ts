@@ -1,6 +1,6 @@
+import { getById } from '#helpers';
 import type { ValueWithCause } from '../core/kernel/value-with-cause.ts';
 import type { Instant } from '../core/kernel/instant.ts';
-import { getById } from '../core/kernel/lookup.ts';
 import { every, checkStateHasValue, type ConditionResult } from '../core/kernel/rule.ts';
 import type { ResolvedResource } from '../core/scenario/group-plan.ts';
 import type { ScheduledTaskTarget } from '../core/scenario/components.ts';

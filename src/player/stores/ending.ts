@@ -1,4 +1,5 @@
-import { endingAt, memoise, type Ending } from '#presentation';
+import { memoise } from '#helpers';
+import { endingAt, type Ending } from '#presentation';
 import type { SimulationView } from './view.ts';
 
 /** True if playback has reached the ending, and no later event is being explained. */

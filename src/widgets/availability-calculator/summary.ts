@@ -1,4 +1,4 @@
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import { formatAvailability } from '../availability-format.ts';
 import { availabilityVerdictOf } from '../availability-verdict.ts';
 import type { FigureVerdict } from '../verdict.ts';

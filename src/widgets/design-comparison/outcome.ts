@@ -1,5 +1,6 @@
 // Adds a picture and a reason to a result of the comparison table.
-import { actionsOfScriptedRun, getById, planOf, type Scenario } from '#model';
+import { getById } from '#helpers';
+import { actionsOfScriptedRun, planOf, type Scenario } from '#model';
 import { narrateRun, type Frame } from '#presentation';
 import { designStateOf, type DesignState } from './design-state.ts';
 import { reasonOf } from './one-failure-text.ts';

@@ -1,3 +1,4 @@
+import { memoise } from '#helpers';
 import {
   describeDuration,
   endOf,
@@ -13,7 +14,6 @@ import {
 } from '#model';
 import {
   buildShareLinkFragment,
-  memoise,
   withAutoplay,
   dataBalanceIn,
   endedOutagesIn,

@@ -1,4 +1,4 @@
-import { describeList } from '#model';
+import { describeList } from '#helpers';
 import { CHECKS, type CheckId } from '../checks.ts';
 import type { Progress } from './play.ts';
 import type { ExerciseDefinition } from './types.ts';

@@ -1,8 +1,8 @@
+import { describeList } from '#helpers';
 import {
   availableActions,
   countMail,
   describeDuration,
-  describeList,
   formatAction,
   type Instant,
   type Milliseconds,

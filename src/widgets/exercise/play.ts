@@ -1,6 +1,6 @@
+import { getById } from '#helpers';
 import {
   execute,
-  getById,
   isCausedByAction,
   planOf,
   withServerNames,

@@ -1,4 +1,4 @@
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import { runCheck, type InspectedCluster } from '../checks.ts';
 
 /** The service's remaining protection against another failure. */

@@ -1,11 +1,11 @@
-import { describeDuration, getById, withServerNames, type Milliseconds } from '#model';
+import { getById, memoise } from '#helpers';
+import { describeDuration, withServerNames, type Milliseconds } from '#model';
 import {
   buildShareLinkFragment,
   checkExpectation,
   downtimeUntil,
   finalOutcomeOfRun,
   MAX_LINK_LENGTH,
-  memoise,
   type NarratedRun,
 } from '#presentation';
 import { CHECKS } from '../checks.ts';

@@ -1,4 +1,5 @@
-import { describeCount, describeDuration } from '#model';
+import { describeCount } from '#helpers';
+import { describeDuration } from '#model';
 import type { Target } from './types.ts';
 
 export const describeLostMail = (count: number): string =>

@@ -1,4 +1,5 @@
-import { describeCount, describeDuration, nameOf } from '#model';
+import { describeCount } from '#helpers';
+import { describeDuration, nameOf } from '#model';
 import type { InspectedCluster } from '../checks.ts';
 
 /** Returns a sentence for each slow operation that an action has started and not yet finished. */

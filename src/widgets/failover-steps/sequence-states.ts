@@ -1,9 +1,8 @@
 // Names the state of each lane of the sequence view at one instant.
+import { capitalised, getById } from '#helpers';
 import {
   canAccessDisk,
-  capitalised,
   describeDuration,
-  getById,
   nameOf,
   type Instant,
   type Plan,

@@ -1,4 +1,5 @@
-import { capitalised, describeList, type Scenario } from '#model';
+import { capitalised, describeList } from '#helpers';
+import type { Scenario } from '#model';
 
 /** The built-in scenario whose server and disks the backup illustration shows. */
 export const BACKUP_SCENARIO = 'lcr';

@@ -1,6 +1,6 @@
 // The model cannot enable LCR or change drive letters, and it activates a copy in one action. These
 // functions turn the nearest state of a run into the state that an administrator would see.
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import type { CopySideView, DiskView, StorageGroupCopyView } from '#presentation';
 import type { WalkthroughState } from '../stages.ts';
 

@@ -1,4 +1,4 @@
-import { capitalised, describeCount, describeList } from '#model';
+import { capitalised, describeCount, describeList } from '#helpers';
 import {
   isOutdated,
   partitionsReachingWitness,

@@ -1,4 +1,4 @@
-import { describeList } from '#model';
+import { describeList } from '#helpers';
 import type { QuorumAction } from './cluster.ts';
 import { describeVoters } from './explanations.ts';
 import { QUORUM_PRODUCTS } from './products.ts';

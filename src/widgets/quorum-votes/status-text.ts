@@ -1,4 +1,4 @@
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import type { SiteLocation } from './cluster.ts';
 import { QUORUM_PRODUCTS, type QuorumProduct } from './products.ts';
 import type { EvaluatedPartition, QuorumVerdict } from './quorum.ts';

@@ -1,4 +1,5 @@
-import { describeCount, describeDuration, HOUR, type Instant, type Plan } from '#model';
+import { describeCount } from '#helpers';
+import { describeDuration, HOUR, type Instant, type Plan } from '#model';
 import { describeLoss, type CopySideView, type DiskView, type LogFileView } from '#presentation';
 import { formatHours } from '../availability-format.ts';
 import type { FigureVerdict } from '../verdict.ts';

@@ -1,4 +1,4 @@
-import { describeCount, formatCount } from '#model';
+import { describeCount, formatCount } from '#helpers';
 import type { FigureVerdict } from '../verdict.ts';
 import type { Suspension } from './dumpster.ts';
 

@@ -1,4 +1,4 @@
-import { getById } from '#model';
+import { getById } from '#helpers';
 import { formatHours, formatNumber } from '../availability-format.ts';
 import { CCR_DISK_CAVEAT } from '../ccr-disk-caveat.ts';
 import type { FigureVerdict } from '../verdict.ts';

@@ -1,3 +1,4 @@
+import { memoise } from '#helpers';
 import {
   HOUR,
   logCloseTime,
@@ -7,7 +8,7 @@ import {
   type Scenario,
   type ScriptedRun,
 } from '#model';
-import { memoise, outcomeOf } from '#presentation';
+import { outcomeOf } from '#presentation';
 import { BACKUP_AGES, type RecoveryResult, type RecoveryResults } from './recovery.ts';
 
 function simulateRecovery(

@@ -1,4 +1,4 @@
-import { getById } from '#model';
+import { getById } from '#helpers';
 import { STAGE_SETS } from '../stage-sets.ts';
 import type { StageSet } from '../stages.ts';
 import type { WidgetScenarioLoader } from '../widget.ts';

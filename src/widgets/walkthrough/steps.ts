@@ -1,4 +1,5 @@
-import { getById, type Milliseconds, type Scenario } from '#model';
+import { getById } from '#helpers';
+import type { Milliseconds, Scenario } from '#model';
 import { startOfRun, timeInRun } from '#presentation';
 import { runOf, stateAt, statesLeadingUp } from '../run-states.ts';
 import type { Stage, StageSet } from '../stages.ts';

@@ -1,10 +1,10 @@
+import { memoise } from '#helpers';
 import {
   createYearSimulator,
   type CrashRateAndRepairTime,
   type SimulatedYear,
 } from '#availability';
 import type { Scenario } from '#model';
-import { memoise } from '#presentation';
 
 export { buildDowntimeQuiz } from './quiz.ts';
 export type { YearsSettings } from './settings.ts';

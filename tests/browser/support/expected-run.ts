@@ -1,6 +1,6 @@
+import { getOrThrow } from '#helpers';
 import { loadScenario } from '#authoring';
 import {
-  getOrThrow,
   parseAction,
   planOf,
   type Instant,

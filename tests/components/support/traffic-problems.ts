@@ -1,8 +1,8 @@
 // Compares the traffic that a diagram draws with the state of the model.
+import { getById } from '#helpers';
 import {
   canReachOnNetwork,
   databaseFilesOf,
-  getById,
   isConnectedToNetwork,
   isMounted,
   type Plan,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { getById, forEachStateChange } from '#model';
+import { getById } from '#helpers';
+import { forEachStateChange } from '#model';
 import { cluster } from '../support/cluster.ts';
 
 /**

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { getById, planOf } from '#model';
+import { getById } from '#helpers';
+import { planOf } from '#model';
 import { cluster, Script } from '../support/cluster.ts';
 import {
   clusterWithSubject,

@@ -1,8 +1,8 @@
 // Assertions for the expected behaviour of golden cases. Each function returns a check that throws
 // if the run behaves differently.
 import { isDeepStrictEqual } from 'node:util';
+import { getById } from '#helpers';
 import {
-  getById,
   parseDuration,
   worldAt,
   type MailCount,

@@ -1,7 +1,7 @@
+import { getById } from '#helpers';
 import {
   countMail,
   execute,
-  getById,
   parseDuration,
   parseTimedAction,
   worldAt,

@@ -1,7 +1,7 @@
 // An ending must say what failed and why the service did or did not survive, without the key moments.
 import { expect, test } from 'vitest';
+import { getById } from '#helpers';
 import { loadScenario } from '#authoring';
-import { getById } from '#model';
 import { endingAt, type Ending } from '#presentation';
 import { play, playFrom, press, startOf } from './support/playthrough.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { getById } from '#helpers';
 import { loadScenario } from '#authoring';
-import { getById } from '#model';
 import { describeOutcome, describeResultBriefly, runCostsAt } from '#presentation';
 import { startOf } from './support/playthrough.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getById } from '#model';
+import { getById } from '#helpers';
 import { REPAIR_TIME_MS, runCostAt, type NextStep } from '#presentation';
 import { endingOf } from '#stores';
 import { createTestSimulation } from './support/simulation.ts';

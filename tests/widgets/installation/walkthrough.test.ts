@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { getOrThrow } from '#helpers';
 import { loadBuiltInScenario } from '#authoring';
-import { getOrThrow } from '#model';
 import { INSTALLATION_STAGES } from '#widgets/installation/index.ts';
 import type { Stage, WalkthroughState } from '#widgets/stages.ts';
 

@@ -1,14 +1,7 @@
 import { expect, test } from 'vitest';
+import { getById } from '#helpers';
 import { loadScenario } from '#authoring';
-import {
-  endOf,
-  execute,
-  planOf,
-  getById,
-  seededRandomIntegerBelow,
-  worldAt,
-  type Plan,
-} from '#model';
+import { endOf, execute, planOf, seededRandomIntegerBelow, worldAt, type Plan } from '#model';
 import { buildShareLinkFragment, parseShareLink } from '#presentation';
 import {
   applyQuorumAction,

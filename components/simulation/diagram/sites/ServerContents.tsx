@@ -1,6 +1,6 @@
 // The contents of a server in each kind of cluster.
 import type { VNode } from 'preact';
-import { capitalised } from '#model';
+import { capitalised } from '#helpers';
 import type { DagDatabasesView, NodeView, ReplicaView } from '#presentation';
 import { StateIcon } from '../../../shared/controls/StateIcon.tsx';
 import { memo } from '../../../shared/rendering/memo.ts';

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import type { TallyView } from '#presentation';
 import { memo } from '../../../shared/rendering/memo.ts';
 import { Label } from '../parts/Part.tsx';

@@ -1,7 +1,7 @@
 // Arranges servers in rows. Every server has a slot of the same size, and positions are measured in
 // slots, so the wiring is correct at any width without measuring the DOM.
+import { sum } from '#helpers';
 import type { Fraction } from '#presentation';
-import { sum } from '#model';
 
 /** The ranges of diagram width. SiteMap.css has the breakpoints. */
 export const WIDTHS = ['narrow', 'medium', 'wide'] as const;

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { formatCount, type Instant } from '#model';
+import { formatCount } from '#helpers';
+import type { Instant } from '#model';
 import { sampleQueueLengths, type NarratedRun } from '#presentation';
 import type { SimulationView } from '#stores';
 import type { TimelineScale } from './timeline-scale.ts';

@@ -1,4 +1,5 @@
-import { SECOND, clamp, type Instant, type Milliseconds } from '#model';
+import { clamp } from '#helpers';
+import { SECOND, type Instant, type Milliseconds } from '#model';
 
 const TICK_INTERVALS: readonly Milliseconds[] = [
   1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 21_600, 43_200, 86_400, 172_800,

@@ -1,3 +1,4 @@
+import { memoise } from '#helpers';
 import {
   actionsOfScriptedRun,
   formatAction,
@@ -11,7 +12,7 @@ import {
   type Scenario,
   type ScriptedRun,
 } from '#model';
-import { memoise, narrateRun, type NarratedRun } from '#presentation';
+import { narrateRun, type NarratedRun } from '#presentation';
 import { cachedPlanOf, loadScenario } from '../../scenarios/load.ts';
 
 /** An article, its Markdown export and its embed pages all show the same runs. */

@@ -1,4 +1,4 @@
-import { describeCount } from '#model';
+import { describeCount } from '#helpers';
 import {
   describeElapsedTime,
   buildWaterfallChartBars,

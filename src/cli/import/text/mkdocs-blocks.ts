@@ -1,5 +1,5 @@
+import { capitalised } from '#helpers';
 import { admonitionStyleOf, convertNotesToBlockquotes, maskCode } from '#authoring';
-import { capitalised } from '#model';
 
 /**
  * Matches the first line of an MkDocs admonition, collapsible section or tab. Lower-case words after

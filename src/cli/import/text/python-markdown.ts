@@ -1,6 +1,6 @@
 import { markdownToMdast, type MdastNode } from 'satteri';
+import { capitalised } from '#helpers';
 import { rewriteNodes, transformOutsideCodeFences } from '#authoring';
-import { capitalised } from '#model';
 import type { SourceSite } from '../types.ts';
 
 /** Matches an indented code block whose first line names its language: `:::sh` or `#!sh`. */

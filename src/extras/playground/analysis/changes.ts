@@ -1,4 +1,4 @@
-import { capitalised, describeList } from '#model';
+import { capitalised, describeList } from '#helpers';
 import {
   automaticFailoverNodes,
   hasTwoSites,

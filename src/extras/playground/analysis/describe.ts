@@ -1,4 +1,5 @@
-import { describeCount, describeDuration, describeList } from '#model';
+import { describeCount, describeList } from '#helpers';
+import { describeDuration } from '#model';
 import { isLasting, type FailureResult } from '#widgets/failure-report.ts';
 import { MAIN_SITES } from '#widgets/site-layout.ts';
 import {

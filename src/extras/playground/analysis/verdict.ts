@@ -1,4 +1,4 @@
-import { describeList } from '#model';
+import { describeList } from '#helpers';
 import { isLasting, type FailureResult } from '#widgets/failure-report.ts';
 
 const MAX_NAMED_NODES = 2;

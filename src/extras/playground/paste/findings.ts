@@ -1,4 +1,4 @@
-import { describeList } from '#model';
+import { describeList } from '#helpers';
 import {
   HEARTBEAT_SETTING_NAMES,
   WITNESS_CHOICE_IDS,

@@ -1,4 +1,4 @@
-import { describeList } from '#model';
+import { describeList } from '#helpers';
 import type { MainSite } from '#widgets/site-layout.ts';
 import {
   REPLICA_MODES,

@@ -1,4 +1,4 @@
-import { describeList } from '#model';
+import { describeList } from '#helpers';
 import { InputError } from '#widgets/playground-link/index.ts';
 import type { OutputRecord } from './records.ts';
 

@@ -1,4 +1,4 @@
-import { describeList } from '#model';
+import { describeList } from '#helpers';
 import type { Line } from '#text-tables';
 import { quoted } from '#widgets/playground-link/index.ts';
 import { unreadableLineError } from './lines.ts';

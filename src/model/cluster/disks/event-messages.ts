@@ -1,5 +1,5 @@
+import { getOrThrow } from '#helpers';
 import { defineDetailLevelMessage, defineLogOnlyMessage } from '../../handlers.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import { turningPoint } from '../../core/wording/headlines.ts';
 import { withoutDriveLetterColon } from '../../core/wording/names.ts';
 import { describeDuration } from '../../core/wording/time.ts';

@@ -1,7 +1,7 @@
+import { getOrThrow } from '#helpers';
 import { canReachDisk } from '../../hardware/reachability.ts';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import { causeIdsOf } from '../../core/kernel/rule.ts';
 import { isQuorumDisk } from '../../core/scenario/plan.ts';
 import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';

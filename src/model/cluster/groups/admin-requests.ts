@@ -1,4 +1,4 @@
-import { getOrThrow, getById } from '../../core/kernel/lookup.ts';
+import { getById, getOrThrow } from '#helpers';
 import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import { atSentenceStart, inSentence } from '../../core/wording/names.ts';

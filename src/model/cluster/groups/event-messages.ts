@@ -1,12 +1,11 @@
+import { describeList, getOrThrow } from '#helpers';
 import { isCausedByAction } from '../../core/kernel/rule.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import {
   byAdministrator,
   result,
   turningPoint,
   type Headline,
 } from '../../core/wording/headlines.ts';
-import { describeList } from '../../core/wording/counts-and-lists.ts';
 import { groupName, plainResourceName } from '../../core/wording/names.ts';
 import { eventIdsForWindows2008OrLater } from '../../core/wording/windows-events.ts';
 import type { Plan } from '../../core/scenario/plan.ts';

@@ -1,5 +1,5 @@
+import { describeCount } from '#helpers';
 import { INITIAL_EVENT_ID } from '../../core/kernel/value-with-cause.ts';
-import { describeCount } from '../../core/wording/counts-and-lists.ts';
 import { resourceName } from '../../core/wording/names.ts';
 import { describeDuration } from '../../core/wording/time.ts';
 import type { ResolvedResourceGroup, ResolvedResource } from '../../core/scenario/group-plan.ts';

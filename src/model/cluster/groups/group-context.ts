@@ -1,5 +1,5 @@
+import { getOrThrow } from '#helpers';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import type { EventReason } from '../../core/kernel/rule.ts';
 import type { ResolvedResourceGroup, ResolvedResource } from '../../core/scenario/group-plan.ts';
 import type { ReadContext, Node, RunContext } from '../../subsystem.ts';

@@ -1,5 +1,5 @@
+import { getById } from '#helpers';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
-import { getById } from '../../core/kernel/lookup.ts';
 import {
   causeIdsOf,
   every,

@@ -1,9 +1,9 @@
+import { describeList, describeOrdinal, getOrThrow } from '#helpers';
 import {
   defineDetailLevelMessage,
   defineLogOnlyMessage,
   defineUndetectedFaultMessage,
 } from '../../handlers.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import {
   byAdministrator,
   fault,
@@ -12,7 +12,6 @@ import {
   turningPoint,
   type Headline,
 } from '../../core/wording/headlines.ts';
-import { describeList, describeOrdinal } from '../../core/wording/counts-and-lists.ts';
 import { resourceName, plainResourceName } from '../../core/wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../../core/wording/time.ts';
 import {

@@ -1,4 +1,4 @@
-import { getOrThrow, getById } from '../../core/kernel/lookup.ts';
+import { getById, getOrThrow } from '#helpers';
 import {
   anyOf,
   every,

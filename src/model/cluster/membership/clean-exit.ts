@@ -1,9 +1,8 @@
+import { describeList, getById } from '#helpers';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
-import { getById } from '../../core/kernel/lookup.ts';
 import { causeIdsOf } from '../../core/kernel/rule.ts';
 import { isQuorumDisk } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
-import { describeList } from '../../core/wording/counts-and-lists.ts';
 import {
   beginGroupMove,
   scheduleGroupReconcile,

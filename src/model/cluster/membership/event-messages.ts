@@ -1,3 +1,4 @@
+import { describeCount, describeList } from '#helpers';
 import {
   defineDetailLevelMessage,
   defineLogOnlyMessage,
@@ -11,7 +12,6 @@ import {
   redundancyChange,
   turningPoint,
 } from '../../core/wording/headlines.ts';
-import { describeCount, describeList } from '../../core/wording/counts-and-lists.ts';
 import { networkName, connectionName } from '../../core/wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../../core/wording/time.ts';
 import {

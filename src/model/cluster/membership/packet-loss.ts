@@ -1,7 +1,7 @@
+import { getOrThrow } from '#helpers';
 import { seededExponential } from '../../core/kernel/random.ts';
 import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
 import { INITIAL_EVENT_ID, type EventId } from '../../core/kernel/value-with-cause.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import { causeIdsOf } from '../../core/kernel/rule.ts';
 import { SITE_LINK_ID } from '../../core/scenario/site-plan.ts';
 import type { RunContext, TaskKind, World } from '../../subsystem.ts';

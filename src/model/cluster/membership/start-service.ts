@@ -1,7 +1,7 @@
+import { getOrThrow } from '#helpers';
 import { canReachDisk } from '../../hardware/reachability.ts';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import { firstTickAtOrAfter } from '../../core/kernel/instant.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import {
   causeIdsOf,
   evaluateRule,

@@ -1,5 +1,5 @@
+import { describeList } from '#helpers';
 import { happensTo, result, turningPoint, type Headline } from '../../core/wording/headlines.ts';
-import { describeList } from '../../core/wording/counts-and-lists.ts';
 import { describeInterval } from '../../core/wording/time.ts';
 import type { Plan } from '../../core/scenario/plan.ts';
 import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';

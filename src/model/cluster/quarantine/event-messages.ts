@@ -1,6 +1,6 @@
+import { describeCount } from '#helpers';
 import { defineLogOnlyMessage } from '../../handlers.ts';
 import { byAdministrator, result, turningPoint } from '../../core/wording/headlines.ts';
-import { describeCount } from '../../core/wording/counts-and-lists.ts';
 import { describeDuration } from '../../core/wording/time.ts';
 import { eventIdsForAllVersions } from '../../core/wording/windows-events.ts';
 import type { EventMessagesByKind } from '../../subsystem.ts';

@@ -1,6 +1,6 @@
+import { getById } from '#helpers';
 import { initialValueWithoutCause, type EventId } from '../../core/kernel/value-with-cause.ts';
 import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
-import { getById } from '../../core/kernel/lookup.ts';
 import {
   eventReasonForUserAction,
   causeIdsOf,

@@ -1,5 +1,5 @@
+import { getOrThrow } from '#helpers';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import {
   causeIdsOf,
   every,

@@ -1,7 +1,7 @@
+import { getOrThrow } from '#helpers';
 import { finishDiskCheck } from '../../hardware/disk-checks/chkdsk.ts';
 import { canReachStorageArray, canReachDisk } from '../../hardware/reachability.ts';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import {
   causeIdsOf,
   every,

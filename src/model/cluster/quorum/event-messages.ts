@@ -1,3 +1,4 @@
+import { describeCount, describeList } from '#helpers';
 import { defineLogOnlyMessage } from '../../handlers.ts';
 import {
   byAdministrator,
@@ -6,7 +7,6 @@ import {
   turningPoint,
   type Headline,
 } from '../../core/wording/headlines.ts';
-import { describeCount, describeList } from '../../core/wording/counts-and-lists.ts';
 import { quorumResourceName } from '../../core/wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../../core/wording/time.ts';
 import { eventIdsForAllVersions } from '../../core/wording/windows-events.ts';

@@ -1,6 +1,6 @@
+import { getById } from '#helpers';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import { firstTickAtOrAfter, type Instant } from '../../core/kernel/instant.ts';
-import { getById } from '../../core/kernel/lookup.ts';
 import { checkStateHasValue, type ConditionResult } from '../../core/kernel/rule.ts';
 import { getQuorumConfig, type Plan } from '../../core/scenario/plan.ts';
 import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';

@@ -1,4 +1,4 @@
-import { getById } from '../../core/kernel/lookup.ts';
+import { getById } from '#helpers';
 import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
 import {
   createRefusal,

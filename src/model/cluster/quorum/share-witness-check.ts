@@ -1,6 +1,6 @@
+import { getById } from '#helpers';
 import { canReachWitness } from '../../hardware/witness-reachability.ts';
 import { firstTickAtOrAfter } from '../../core/kernel/instant.ts';
-import { getById } from '../../core/kernel/lookup.ts';
 import { causeIdsOf } from '../../core/kernel/rule.ts';
 import { getQuorumConfig } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';

@@ -1,5 +1,5 @@
+import { getOrThrow } from '#helpers';
 import { INITIAL_EVENT_ID, type ValueWithCause, type EventId } from './value-with-cause.ts';
-import { getOrThrow } from './lookup.ts';
 
 /** The result of a condition: whether it holds, and the events that caused that result. */
 export interface ConditionResult {

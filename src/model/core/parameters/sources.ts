@@ -1,4 +1,4 @@
-import { capitalised } from '../wording/names.ts';
+import { capitalised } from '#helpers';
 import type { Source } from './types.ts';
 
 /** Creates a source for a page of the Failover Cluster API reference. */

@@ -1,4 +1,4 @@
-import { indexById } from '../kernel/lookup.ts';
+import { indexById } from '#helpers';
 import { SITE_LINK_ID } from './site-plan.ts';
 import type { NetworkDefinition, Scenario } from './types.ts';
 

@@ -1,6 +1,6 @@
+import { getOrThrow, indexById, recordFromKeys } from '#helpers';
 import { seededRandomStartOffset } from '../kernel/random.ts';
 import type { Milliseconds } from '../kernel/instant.ts';
-import { indexById, recordFromKeys, getOrThrow } from '../kernel/lookup.ts';
 import { buildClientWorkloadConfig, type ClientWorkloadConfig } from './client-plan.ts';
 import {
   buildResourceGroupConfig,

@@ -1,5 +1,5 @@
+import { getById, getOrThrow } from '#helpers';
 import type { Milliseconds } from '../kernel/instant.ts';
-import { getOrThrow, getById } from '../kernel/lookup.ts';
 import type { ResourceGroupConfig, ResolvedResource } from './group-plan.ts';
 import type { ScheduledTaskTarget } from './components.ts';
 import type { CopyDefinition, Scenario } from './types.ts';

@@ -1,5 +1,5 @@
+import { describeList } from '#helpers';
 import type { ClusterComponentKind } from '../scenario/components.ts';
-import { describeList } from './counts-and-lists.ts';
 
 /** The display names of the component kinds whose ID is not the standard term. */
 const KIND_NAMES: Readonly<Partial<Record<ClusterComponentKind, string>>> = {

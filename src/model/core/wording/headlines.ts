@@ -1,5 +1,5 @@
 // The short, third-person form of an event's message, from which key moments are chosen.
-import { describeList } from './counts-and-lists.ts';
+import { describeList } from '#helpers';
 
 /** What a headline can say beyond its own event. */
 export interface HeadlineContext {

@@ -1,3 +1,4 @@
+import { capitalised } from '#helpers';
 import { networkCableIds, sqlServerId } from '../scenario/components.ts';
 import { SITE_LINK_ID } from '../scenario/site-plan.ts';
 import type { Plan } from '../scenario/plan.ts';
@@ -92,10 +93,6 @@ export function connectionName(plan: Plan, id: string): string {
 /** Drops the colon of a final drive letter, which looks like a typo next to other punctuation. */
 export function withoutDriveLetterColon(name: string): string {
   return name.replace(/:$/, '');
-}
-
-export function capitalised(phrase: string): string {
-  return `${phrase.charAt(0).toUpperCase()}${phrase.slice(1)}`;
 }
 
 const NAME_WITH_ARTICLE = /^(?:IP address|Information Store$|System Attendant$|Cluster Group$)/;

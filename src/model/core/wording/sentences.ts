@@ -1,6 +1,6 @@
 // Turns clauses into sentences without changing the spelling of the scenario's names.
+import { capitalised } from '#helpers';
 import type { Plan } from '../scenario/plan.ts';
-import { capitalised } from './names.ts';
 
 /** A name such as `mail` or `the array` reads as ordinary words. */
 const startsWithPlainWord = (name: string): boolean => /^[a-z]*(?: |$)/.test(name);

@@ -1,4 +1,5 @@
 // Messages are written with server IDs. This module puts the author's names in their place.
+import { asPattern } from '#helpers';
 import type { Plan } from '../scenario/plan.ts';
 
 /** True if an ID, such as `primary`, `A` or `2`, could also be a word or a number in a sentence. */
@@ -7,9 +8,6 @@ export const isWordLikeId = (id: string): boolean =>
 
 /** Matches an action that a message quotes for the reader to type, such as `power-on NODE1`. */
 const QUOTED_ACTION = '`[^`]+`';
-
-/** Escapes text for use in a regular expression. */
-export const asPattern = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 
 /** Applies `change` to each phrase in plain data. A single word is an ID or a keyword. */
 function mapPhrases(value: unknown, change: (phrase: string) => string): unknown {

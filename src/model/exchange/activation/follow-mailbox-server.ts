@@ -1,4 +1,5 @@
 // In a CCR cluster, the database is mounted from the copy on the node that runs the mailbox server.
+import { getById } from '#helpers';
 import {
   groupContextsPerOwner,
   isOfflineByRequest,
@@ -8,7 +9,6 @@ import {
 import { isServiceResponsive } from '../../cluster/membership/members.ts';
 import { partitionOf, getResourceState } from '../../cluster/partition.ts';
 import { isReachableByClients } from '../../hardware/reachability.ts';
-import { getById } from '../../core/kernel/lookup.ts';
 import type { EventId, ValueWithCause } from '../../core/kernel/value-with-cause.ts';
 import { passiveCopyHostOf } from '../replication/copy-status.ts';
 import {

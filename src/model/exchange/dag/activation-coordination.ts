@@ -1,4 +1,4 @@
-import { getById } from '../../core/kernel/lookup.ts';
+import { getById } from '#helpers';
 import { causeIdsOf } from '../../core/kernel/rule.ts';
 import { getResponsiveMembers, isServiceResponsive } from '../../cluster/membership/members.ts';
 import { canReachNode } from '../../hardware/reachability.ts';

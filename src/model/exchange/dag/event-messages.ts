@@ -1,3 +1,4 @@
+import { capitalised, describeCount, describeList } from '#helpers';
 import { describeLogsAgainstLimit } from '../activation/event-messages.ts';
 import { defineLogOnlyMessage, defineUndetectedFaultMessage } from '../../handlers.ts';
 import {
@@ -8,8 +9,6 @@ import {
   result,
   turningPoint,
 } from '../../core/wording/headlines.ts';
-import { describeCount, describeList } from '../../core/wording/counts-and-lists.ts';
-import { capitalised } from '../../core/wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../../core/wording/time.ts';
 import { databaseCopyId } from '../../core/scenario/components.ts';
 import type { Plan } from '../../core/scenario/plan.ts';

@@ -1,6 +1,6 @@
+import { getOrThrow } from '#helpers';
 import { initialValueWithoutCause, INITIAL_EVENT_ID } from '../../core/kernel/value-with-cause.ts';
 import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import { nodeTaskHandler, taskHandlerFactory } from '../../handlers.ts';
 import { databaseCopyId } from '../../core/scenario/components.ts';
 import type { KeysOf, Subsystem, TaskKind, Node } from '../../subsystem.ts';

@@ -1,5 +1,5 @@
+import { getOrThrow } from '#helpers';
 import type { Instant, Milliseconds } from '../../core/kernel/instant.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import { causeIdsOf, eventReasonForUserAction } from '../../core/kernel/rule.ts';
 import { createRefusal, type Refusal } from '../../core/wording/refusals.ts';
 import type { ReadContext, RunContext } from '../../subsystem.ts';

@@ -1,7 +1,7 @@
+import { getById } from '#helpers';
 import { nodeReportsResourceOnline } from '../../cluster/partition.ts';
 import { databaseDisksOf, databaseFilesOf } from '../state.ts';
 import { canAccessDisks, canReachOnNetwork } from '../../hardware/reachability.ts';
-import { getById } from '../../core/kernel/lookup.ts';
 import {
   anyOf,
   eventReasonForUserAction,

@@ -1,3 +1,4 @@
+import { describeCount } from '#helpers';
 import { defineLogOnlyMessage } from '../../handlers.ts';
 import {
   byAdministrator,
@@ -7,7 +8,6 @@ import {
   result,
   turningPoint,
 } from '../../core/wording/headlines.ts';
-import { describeCount } from '../../core/wording/counts-and-lists.ts';
 import { describeAssumedDuration, describeDuration } from '../../core/wording/time.ts';
 import type { Plan } from '../../core/scenario/plan.ts';
 import type { ReplicationType } from '../../core/scenario/replication-plan.ts';

@@ -1,10 +1,10 @@
+import { getById, getOrThrow } from '#helpers';
 import { bringOnline, takeOffline } from '../../cluster/groups/admin-requests.ts';
 import { awaitsManualMount } from '../database.ts';
 import { corruptDatabasePage } from '../information-store.ts';
 import { performRestore } from '../restore.ts';
 import { nodeActionHandler } from '../../handlers.ts';
 import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
-import { getOrThrow, getById } from '../../core/kernel/lookup.ts';
 import type {
   ActionDefinition,
   Actions,

@@ -1,5 +1,5 @@
+import { getOrThrow } from '#helpers';
 import { defineUndetectedFaultMessage } from '../../handlers.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import { byAdministrator, fault, repair, result } from '../../core/wording/headlines.ts';
 import {
   diskName,

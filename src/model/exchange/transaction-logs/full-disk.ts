@@ -1,3 +1,4 @@
+import { getById } from '#helpers';
 import { getResourceContext } from '../../cluster/groups/group-context.ts';
 import { failResource } from '../../cluster/groups/resource-lifecycle.ts';
 import { markDismounted } from '../database.ts';
@@ -6,7 +7,6 @@ import { databaseFilesOf } from '../state.ts';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import type { Instant } from '../../core/kernel/instant.ts';
 import { LIMITS } from '../../core/kernel/limits.ts';
-import { getById } from '../../core/kernel/lookup.ts';
 import { eventReasonForUserAction, causeIdsOf } from '../../core/kernel/rule.ts';
 import { updateState } from '../../core/kernel/update-state.ts';
 import { inSentence, nameOf } from '../../core/wording/names.ts';

@@ -1,10 +1,10 @@
+import { getById, getOrThrow } from '#helpers';
 import { bringOnline } from '../../cluster/groups/admin-requests.ts';
 import { awaitsManualMount } from '../database.ts';
 import { currentUserActivity } from '../workload.ts';
 import { diskTaskHandler, resourceTaskHandler } from '../../handlers.ts';
 import { INITIAL_EVENT_ID } from '../../core/kernel/value-with-cause.ts';
 import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
-import { getOrThrow, getById } from '../../core/kernel/lookup.ts';
 import { inSentence, nameForUseMidSentence, nameOf } from '../../core/wording/names.ts';
 import { formatSize } from '../../core/wording/size.ts';
 import type {

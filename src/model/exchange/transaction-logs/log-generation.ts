@@ -1,10 +1,10 @@
+import { getOrThrow } from '#helpers';
 import { clientAvailabilityOf } from '../clients.ts';
 import { countLogsFilled, currentUserActivity } from '../workload.ts';
 import { databaseFilesOf } from '../state.ts';
 import { seededRandomStartOffset } from '../../core/kernel/random.ts';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import type { Instant, Milliseconds } from '../../core/kernel/instant.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import { causeIdsOf } from '../../core/kernel/rule.ts';
 import { INITIAL_OPEN_LOG_NUMBER, getStorageGroup } from '../replication/state.ts';
 import {

@@ -1,7 +1,7 @@
+import { getOrThrow } from '#helpers';
 import { userActivityEventIds } from '../workload.ts';
 import { databaseFilesOf, type DatabaseFiles } from '../state.ts';
 import type { Instant } from '../../core/kernel/instant.ts';
-import { getOrThrow } from '../../core/kernel/lookup.ts';
 import { eventReasonForUserAction, causeIdsOf } from '../../core/kernel/rule.ts';
 import { atSentenceStart, inSentence } from '../../core/wording/names.ts';
 import { createRefusal, type Refusal } from '../../core/wording/refusals.ts';

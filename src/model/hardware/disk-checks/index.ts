@@ -1,8 +1,8 @@
+import { getById, getOrThrow } from '#helpers';
 import {
   initialValueWithoutCause,
   type ValueWithCause,
 } from '../../core/kernel/value-with-cause.ts';
-import { getOrThrow, getById } from '../../core/kernel/lookup.ts';
 import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
 import { inSentence, nameOf } from '../../core/wording/names.ts';
 import { refuseAlreadyInState, createRefusal, type Refusal } from '../../core/wording/refusals.ts';

@@ -1,6 +1,6 @@
-import { getOrThrow } from '../../core/kernel/lookup.ts';
+import { capitalised, getOrThrow } from '#helpers';
 import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
-import { capitalised, inSentence, nameOf, withDefiniteArticle } from '../../core/wording/names.ts';
+import { inSentence, nameOf, withDefiniteArticle } from '../../core/wording/names.ts';
 import { createRefusal, type Refusal } from '../../core/wording/refusals.ts';
 import type { Plan } from '../../core/scenario/plan.ts';
 import type {

@@ -1,4 +1,4 @@
-import { getOrThrow } from '../../core/kernel/lookup.ts';
+import { getOrThrow } from '#helpers';
 import type { Refusal } from '../../core/wording/refusals.ts';
 import type { ClusterComponentKind } from '../../core/scenario/components.ts';
 import type { Action, ActionDefinition, RunContext } from '../../subsystem.ts';

@@ -1,4 +1,4 @@
-import { getOrThrow } from '../../core/kernel/lookup.ts';
+import { getOrThrow } from '#helpers';
 import type { ButtonContext } from '../../subsystem.ts';
 import { subsystems } from '../../subsystems.ts';
 import { withServerNames } from '../../core/wording/server-names.ts';

@@ -1,6 +1,6 @@
 // Lets authors write a server's name wherever its ID is expected.
+import { asPattern } from '#helpers';
 import type { Plan } from '../../core/scenario/plan.ts';
-import { asPattern } from '../../core/wording/server-names.ts';
 
 type Named = readonly { readonly id: string; readonly name: string }[];
 

@@ -1,4 +1,5 @@
-import { describeList, type Milliseconds } from '#model';
+import { describeList } from '#helpers';
+import type { Milliseconds } from '#model';
 import {
   RUN_LABELS,
   countReplayedLogs,

@@ -1,3 +1,4 @@
+import { memoise } from '#helpers';
 import {
   EVENT_MESSAGES,
   logReplayTime,
@@ -6,7 +7,6 @@ import {
   type Execution,
   type Instant,
 } from '#model';
-import { memoise } from '../memoise.ts';
 import type { NarratedRun } from '../run/narrated-run.ts';
 import { SETTLING_TIME, aftermathOf, type Aftermath } from '../recovery/aftermath.ts';
 import { isRepairAction } from '../recovery/repair-actions.ts';

@@ -1,5 +1,6 @@
 // Servers that are running, but cannot serve clients because of a fault elsewhere.
-import { canAccessDisk, getById, type Execution, type Plan, type World } from '#model';
+import { getById } from '#helpers';
+import { canAccessDisk, type Execution, type Plan, type World } from '#model';
 import { arrayFaultOf } from './storage/storage.ts';
 import type { BlockedView } from './types.ts';
 

@@ -1,4 +1,5 @@
-import { getOrThrow, type Plan, type World } from '#model';
+import { getOrThrow } from '#helpers';
+import type { Plan, World } from '#model';
 
 /** Returns the IDs of the given switches or controllers that have failed. */
 export function failedComponentsOf(

@@ -1,11 +1,10 @@
+import { describeCount, formatCount } from '#helpers';
 import {
   getPassiveCopy,
   countClients,
   databaseFilesOf,
   passiveCopyReportOf,
   getResourceState,
-  describeCount,
-  formatCount,
   type Instant,
   type Plan,
   type World,

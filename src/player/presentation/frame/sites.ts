@@ -1,4 +1,5 @@
-import { getById, type Plan, type World } from '#model';
+import { getById } from '#helpers';
+import type { Plan, World } from '#model';
 import type { ComponentMenuView } from './menus/component-menu-view.ts';
 import { componentDefinitionsOf } from './menus/component-definitions.ts';
 import type { SiteView } from './types.ts';

@@ -1,11 +1,6 @@
 // The set-up is the part of a scripted run that only prepares the failure that the run is about.
-import {
-  describeCount,
-  type Instant,
-  type Milliseconds,
-  type Plan,
-  type SimulationEvent,
-} from '#model';
+import { describeCount } from '#helpers';
+import type { Instant, Milliseconds, Plan, SimulationEvent } from '#model';
 import type { NarratedRun } from '../run/narrated-run.ts';
 import { describeInThirdPerson } from '../narration/third-person.ts';
 import { intervalValueAtTime } from '../timeline/timeline.ts';

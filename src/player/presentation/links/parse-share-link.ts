@@ -1,5 +1,5 @@
+import { describeCount } from '#helpers';
 import {
-  describeCount,
   ActionError,
   LIMITS,
   parseAction,

@@ -1,5 +1,5 @@
+import { describeList } from '#helpers';
 import {
-  describeList,
   EVENT_MESSAGES,
   withServerNames,
   DOCUMENTED_EVENT_IDS,

@@ -1,6 +1,6 @@
 // Describes the reader's actions in the second person.
+import { describeList } from '#helpers';
 import {
-  describeList,
   sentenceCase,
   withServerNames,
   type Plan,

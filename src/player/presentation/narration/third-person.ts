@@ -1,7 +1,7 @@
 // Event messages address the reader, who normally performs the actions. Key moments, and runs that
 // an article shows while the reader only scrolls, use each event's third-person headline instead.
+import { describeList } from '#helpers';
 import {
-  describeList,
   isCausedByAction,
   withServerNames,
   sentenceCase,

@@ -1,6 +1,6 @@
+import { describeCount } from '#helpers';
 import {
   ActionError,
-  describeCount,
   endOf,
   formatAction,
   formatDuration,

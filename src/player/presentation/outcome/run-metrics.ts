@@ -1,6 +1,6 @@
+import { formatCount } from '#helpers';
 import {
   countMail,
-  formatCount,
   passiveCopyReportOf,
   formatElapsedClockTime,
   describeDuration,

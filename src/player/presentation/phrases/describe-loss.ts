@@ -1,11 +1,5 @@
-import {
-  describeCount,
-  describeAge,
-  describeList,
-  MINUTE,
-  type DataLoss,
-  type Milliseconds,
-} from '#model';
+import { describeCount, describeList } from '#helpers';
+import { describeAge, MINUTE, type DataLoss, type Milliseconds } from '#model';
 
 /** Data that is lost permanently. Every text calls an edit, a change other than a message, a draft. */
 export type LostData = Pick<DataLoss, 'mailLost' | 'editsLost'>;

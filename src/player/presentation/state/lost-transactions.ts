@@ -1,4 +1,5 @@
-import { describeCount, type SimulationEvent } from '#model';
+import { describeCount } from '#helpers';
+import type { SimulationEvent } from '#model';
 
 /**
  * Counts the commits that the forced failovers among the events lost and did not regain. Regaining

@@ -1,9 +1,9 @@
+import { getById } from '#helpers';
 import {
   databaseCopiesOf,
   databaseFilesOf,
   getPassiveCopy,
   getGroupState,
-  getById,
   isMounted,
   partitionOf,
   getResourceState,

@@ -1,6 +1,6 @@
 // Summarises a run for print, the Markdown export and readers without JavaScript.
+import { memoise } from '#helpers';
 import type { Execution, Instant, Sentence } from '#model';
-import { memoise } from '../memoise.ts';
 import { endingAt } from '../ending/ending.ts';
 import { stopTimesOf } from '../ending/stop-time.ts';
 import type { Ending } from '../ending/types.ts';

@@ -1,8 +1,8 @@
+import { getById } from '#helpers';
 import {
   databaseFilesOf,
   getResourceState,
   EVENT_MESSAGES,
-  getById,
   type Instant,
   type SimulationEvent,
   type EventKind,

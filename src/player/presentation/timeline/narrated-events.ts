@@ -1,9 +1,8 @@
+import { describeList, getOrThrow } from '#helpers';
 import {
-  getOrThrow,
   isCausedByAction,
   resourceName,
   describeDuration,
-  describeList,
   EVENT_MESSAGES,
   type Execution,
   type Instant,

@@ -1,10 +1,10 @@
+import { getById } from '#helpers';
 import {
   getGroupState,
   isCausedByAction,
   partitionOf,
   isReportedAsJoining,
   forEachStateChange,
-  getById,
   traitsOf,
   verbOf,
   type Execution,

@@ -1,4 +1,5 @@
-import { capitalised, getById, type ResolvedResource } from '#model';
+import { capitalised, getById } from '#helpers';
+import type { ResolvedResource } from '#model';
 import type { InspectedCluster } from '../../checks.ts';
 import { formatList, formatTable } from '../../command-output.ts';
 import { mailboxServerStatus, ownerOfGroup, resourceStatesOf } from '../../group-status.ts';

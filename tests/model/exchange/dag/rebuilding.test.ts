@@ -1,6 +1,6 @@
 // Tests the administrator's work on database copies: reseeding, removal and mailbox recovery.
 import { expect, test } from 'vitest';
-import { getById } from '#model';
+import { getById } from '#helpers';
 import { runScenario } from '../../support/run-scenario.ts';
 
 // "You must suspend a database copy before you can update it" (Microsoft, Update-MailboxDatabaseCopy).

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { diskFreeBytes, getById, planOf, worldAt } from '#model';
+import { getById } from '#helpers';
+import { diskFreeBytes, planOf, worldAt } from '#model';
 import { runTimedActions, loadScenario } from '#authoring';
 
 function run(id: string, ...lines: readonly string[]) {

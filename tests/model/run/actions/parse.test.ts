@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { getOrThrow } from '#helpers';
 import {
   ActionError,
   formatAction,
@@ -20,7 +21,6 @@ import {
 import type { PropertyRange } from '../../../../src/model/cluster/properties/definitions.ts';
 import { largeFile } from '../../scenario-file/support.ts';
 import { defaultActionOption } from '../../../../src/model/run/actions/action-registry.ts';
-import { getOrThrow } from '../../../../src/model/core/kernel/lookup.ts';
 import { plainVerbs } from '../../support/action-verbs.ts';
 
 const { scenario, problems } = checkScenario('large', largeFile());

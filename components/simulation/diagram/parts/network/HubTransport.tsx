@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { formatCount } from '#model';
+import { formatCount } from '#helpers';
 import type { HubTransportView, MailView } from '#presentation';
 import { memo } from '../../../../shared/rendering/memo.ts';
 import { envelopeAt } from '../logs/Changes.tsx';

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
+import { formatCount } from '#helpers';
 import type { ClientsView } from '#presentation';
 import { memo } from '../../../../shared/rendering/memo.ts';
-import { formatCount } from '#model';
 import { Label } from '../Part.tsx';
 
 const FIGURES = 8;

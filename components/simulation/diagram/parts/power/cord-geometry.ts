@@ -1,6 +1,6 @@
 // The shape of a power cord whose socket is on the left. The origin is where the wall meets the
 // top of the corner, and Cord.css sets the size of a unit.
-import { clamp } from '#model';
+import { clamp } from '#helpers';
 
 export interface Point {
   readonly x: number;

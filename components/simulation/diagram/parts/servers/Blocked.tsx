@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { capitalised } from '#model';
+import { capitalised } from '#helpers';
 import type { BlockedView, NodeView } from '#presentation';
 import { StateIcon } from '../../../../shared/controls/StateIcon.tsx';
 

@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { capitalised } from '#model';
+import { capitalised } from '#helpers';
 import type { DiskView, Fraction } from '#presentation';
 import { percent } from '../../../../shared/rendering/percent.ts';
 import { Label, Part } from '../Part.tsx';

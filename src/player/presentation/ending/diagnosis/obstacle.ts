@@ -1,5 +1,6 @@
 // The reason why the service is down.
-import { cableId, databaseCopiesOf, getOrThrow, isCausedByAction, isMounted, verbOf } from '#model';
+import { getOrThrow } from '#helpers';
+import { cableId, databaseCopiesOf, isCausedByAction, isMounted, verbOf } from '#model';
 import { hostNodeOf } from '../../state/service-state.ts';
 import { faultsIn, isPartial, type Fault } from '../../recovery/faults.ts';
 import { faultsRepairedBy, type Recovery } from '../../recovery/recovery-actions.ts';

@@ -1,9 +1,9 @@
 // The precautions that keep an offered step from destroying data. An ending states all that apply.
+import { getById } from '#helpers';
 import {
   activeCopyHostOf,
   countLostLogs,
   databaseFilesOf,
-  getById,
   hasDatabaseFiles,
   passiveCopyHostOf,
   stillHasPurgedMailbox,

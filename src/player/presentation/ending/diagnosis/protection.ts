@@ -1,6 +1,6 @@
 // Tests a cluster's protection by simulating the failure of its servers and their cables.
+import { memoise } from '#helpers';
 import { cableId, sqlServerId, type Plan, type World } from '#model';
-import { memoise } from '../../memoise.ts';
 import { activeNodesOf } from '../../state/service-state.ts';
 import { initialSituationOf, outageAfter, type Situation } from '../../recovery/trial.ts';
 import type { Statement } from '../statement.ts';

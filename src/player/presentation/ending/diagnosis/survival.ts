@@ -1,5 +1,6 @@
 // The findings about a service that is online: the part that absorbed a fault, or the last change.
-import { getOrThrow, logPositionOf, replicationStateOf, type SimulationEvent } from '#model';
+import { getOrThrow } from '#helpers';
+import { logPositionOf, replicationStateOf, type SimulationEvent } from '#model';
 import { hostNodeOf } from '../../state/service-state.ts';
 import type { Fault } from '../../recovery/faults.ts';
 import { isPassiveStorage } from '../../recovery/storage-roles.ts';

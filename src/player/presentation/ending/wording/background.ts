@@ -1,13 +1,6 @@
 // The clauses under "Why?": the whole recovery, advice for a real system, and the simulation's limits.
-import {
-  describeCount,
-  describeDuration,
-  describeList,
-  HOUR,
-  MINUTE,
-  SECOND,
-  type Milliseconds,
-} from '#model';
+import { describeCount, describeList } from '#helpers';
+import { describeDuration, HOUR, MINUTE, SECOND, type Milliseconds } from '#model';
 import { describeData } from '../../phrases/describe-loss.ts';
 import type { Recovery } from '../../recovery/recovery-actions.ts';
 import { ADMIN_RESPONSE_MS, REPAIR_TIME_MS } from '../../recovery/waits.ts';

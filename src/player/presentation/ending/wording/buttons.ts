@@ -1,6 +1,6 @@
 // The two lines of an ending's button: its label and its cost.
+import { describeCount } from '#helpers';
 import {
-  describeCount,
   describeDurationIn,
   describeRoughly,
   HOUR,

@@ -1,4 +1,4 @@
-import { describeList } from '#model';
+import { describeList } from '#helpers';
 import { BACKGROUND_CLAUSES } from './background.ts';
 import { COST_CLAUSES } from './buttons.ts';
 import { DATA_CLAUSES, PRECAUTION_CLAUSES } from './data.ts';

@@ -1,5 +1,6 @@
 // The clauses about lost data and deleted mailboxes, and the precautions that prevent further loss.
-import { copyRoleOf, describeCount, describeList, diskName, formatCount, type Plan } from '#model';
+import { describeCount, describeList, formatCount } from '#helpers';
+import { copyRoleOf, diskName, type Plan } from '#model';
 import { describeData } from '../../phrases/describe-loss.ts';
 import { describeFault, describeServers } from './faults.ts';
 import type { Clauses, With } from './names.ts';

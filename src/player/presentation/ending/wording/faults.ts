@@ -1,5 +1,6 @@
 // States faults, in as few clauses as possible.
-import { describeList, traitsOf, type Plan } from '#model';
+import { describeList } from '#helpers';
+import { traitsOf, type Plan } from '#model';
 import { siteName } from '../../phrases/site-names.ts';
 import { firstOfEachPart, type Fault, type FaultCondition } from '../../recovery/faults.ts';
 import { isPoweredOff } from '../../recovery/sites.ts';

@@ -1,10 +1,9 @@
 // The names and facts from which an entry of the catalogue builds its clause.
+import { getById, getOrThrow } from '#helpers';
 import {
   connectionName,
   copyRoleOf,
   diskName,
-  getById,
-  getOrThrow,
   groupName,
   hasMailboxServer,
   nameForUseMidSentence,

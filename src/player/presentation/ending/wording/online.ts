@@ -1,11 +1,6 @@
 // The clauses about a service that is online: its state, the reason for it, and the remaining risks.
-import {
-  describeCount,
-  describeDuration,
-  describeList,
-  describeRoughly,
-  networkName,
-} from '#model';
+import { describeCount, describeList } from '#helpers';
+import { describeDuration, describeRoughly, networkName } from '#model';
 import type { TakeoverBlocker } from '../diagnosis/takeover-blocker.ts';
 import { describeServers } from './faults.ts';
 import type { Clauses, With } from './names.ts';

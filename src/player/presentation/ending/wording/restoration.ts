@@ -1,12 +1,6 @@
 // The clauses about an outage that is over: the failures, and the steps that ended it.
-import {
-  describeCount,
-  describeDuration,
-  describeList,
-  traitsOf,
-  type Action,
-  type Milliseconds,
-} from '#model';
+import { describeCount, describeList } from '#helpers';
+import { describeDuration, traitsOf, type Action, type Milliseconds } from '#model';
 import { siteName } from '../../phrases/site-names.ts';
 import { isService } from '../../recovery/faults.ts';
 import type { Site } from '../../recovery/sites.ts';

@@ -1,4 +1,5 @@
 // One-sentence definitions of the components in the diagram, shown in their menus and tooltips.
+import { memoise } from '#helpers';
 import {
   replicationServiceId,
   sqlServerId,
@@ -6,7 +7,6 @@ import {
   type Plan,
   type ResourceType,
 } from '#model';
-import { memoise } from '../../memoise.ts';
 import { hasDagDatabases } from '../replication/dag-databases.ts';
 import { RESOURCE_CATEGORIES } from '../resources/resource-categories.ts';
 

@@ -1,9 +1,8 @@
+import { describeCount, getOrThrow } from '#helpers';
 import {
   cableId,
   getGroupState,
   passiveCopyHostOf,
-  getOrThrow,
-  describeCount,
   passiveCopyReportOf,
   replicationServiceId,
   sqlServerId,

@@ -1,11 +1,5 @@
-import {
-  failoverPreconditionsOf,
-  getGroupState,
-  networkName,
-  getById,
-  type Plan,
-  type World,
-} from '#model';
+import { getById } from '#helpers';
+import { failoverPreconditionsOf, getGroupState, networkName, type Plan, type World } from '#model';
 import { partitionOfNode } from '../../state/service-state.ts';
 import { diagramNameOf } from '../diagram-names.ts';
 import type { FailoverConditionView } from '../types.ts';

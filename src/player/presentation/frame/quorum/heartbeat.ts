@@ -1,3 +1,4 @@
+import { describeCount, getById } from '#helpers';
 import {
   canReachOnNetwork,
   isConnectedToNetwork,
@@ -5,9 +6,7 @@ import {
   heartbeatPeriodFor,
   heartbeatThresholdFor,
   intervalsUntilHeartbeatMiss,
-  describeCount,
   describeDuration,
-  getById,
   type Instant,
   type Milliseconds,
   type Plan,

@@ -1,7 +1,7 @@
+import { getById } from '#helpers';
 import {
   canConfirmCommits,
   replicaReportsAt,
-  getById,
   type Execution,
   type Instant,
   type Milliseconds,

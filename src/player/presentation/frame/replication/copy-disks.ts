@@ -1,11 +1,5 @@
-import {
-  canAccessDisk,
-  getById,
-  isServerDestroyed,
-  type Instant,
-  type Plan,
-  type World,
-} from '#model';
+import { getById } from '#helpers';
+import { canAccessDisk, isServerDestroyed, type Instant, type Plan, type World } from '#model';
 import { diskSpaceView } from '../storage/disk-space.ts';
 import { arrayFaultOf } from '../storage/storage.ts';
 import type { DatabaseDisksView, DiskView } from '../types.ts';

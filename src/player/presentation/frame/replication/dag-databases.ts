@@ -1,9 +1,8 @@
+import { describeCount, describeList } from '#helpers';
 import {
   databaseCopiesOf,
   DAY,
-  describeCount,
   describeDuration,
-  describeList,
   isMounted,
   logSourceOf,
   newestLogAtTime,

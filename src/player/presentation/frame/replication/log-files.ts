@@ -1,4 +1,5 @@
 // Chooses the logs for the two places on each log disk: the older log or stack, and then the newer.
+import { memoise } from '#helpers';
 import {
   getPassiveCopy,
   logPositionOf,
@@ -13,7 +14,6 @@ import {
   type SimulationEvent,
   type World,
 } from '#model';
-import { memoise } from '../../memoise.ts';
 import type { LogFileView } from './log-shipping-view.ts';
 
 /** The time for which discarded logs stay visible. In the model, they are deleted at once. */

@@ -1,8 +1,8 @@
+import { getById } from '#helpers';
 import {
   activeCopyHostOf,
   canReachActiveCopyHost,
   databaseFilesOf,
-  getById,
   getPassiveCopy,
   isCopyMountable,
   logPositionOf,

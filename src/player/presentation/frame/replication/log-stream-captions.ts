@@ -1,9 +1,9 @@
+import { describeCount } from '#helpers';
 import {
   canAccessPassiveDisks,
   canActivateCopy,
   passiveCopyHostOf,
   logReplayTime,
-  describeCount,
   activeCopyHostOf,
   describeAge,
   describeRoughly,

@@ -1,12 +1,6 @@
 // Data that a replicated database loses without an activation.
-import {
-  countMail,
-  describeCount,
-  describeList,
-  getPassiveCopy,
-  type Instant,
-  type PassiveCopyContext,
-} from '#model';
+import { describeCount, describeList } from '#helpers';
+import { countMail, getPassiveCopy, type Instant, type PassiveCopyContext } from '#model';
 import type { CopySideView, DataLossView, LogShippingView } from './log-shipping-view.ts';
 
 /** Reports all the lost mail if a restore or another event has lost more than activations did. */

@@ -1,10 +1,8 @@
+import { describeList, formatCount, getOrThrow } from '#helpers';
 import {
   databaseFilesOf,
-  formatCount,
-  getOrThrow,
   resourcesRunByOwner,
   getResourceState,
-  describeList,
   type Instant,
   type Partition,
   type Plan,

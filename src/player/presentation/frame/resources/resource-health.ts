@@ -1,8 +1,8 @@
+import { getById } from '#helpers';
 import {
   canAccessDisk,
   isConnectedToNetwork,
   getResourceState,
-  getById,
   type Partition,
   type Plan,
   type ResolvedResource,

@@ -1,4 +1,5 @@
-import { getOrThrow, type Plan, type ResourceType } from '#model';
+import { getOrThrow } from '#helpers';
+import type { Plan, ResourceType } from '#model';
 import type { ResourceBoxBeforeLayout } from './resource-stack.ts';
 import type { DisplayStatus, ResourceRowView } from '../types.ts';
 

@@ -1,4 +1,5 @@
-import { canAccessDisk, getById, type Instant, type Plan, type World } from '#model';
+import { getById } from '#helpers';
+import { canAccessDisk, type Instant, type Plan, type World } from '#model';
 import { isNodeRunning } from '../../state/service-state.ts';
 import { animationProgress } from '../animation-progress.ts';
 import { arbitratingNodeOf } from '../quorum/witness.ts';

@@ -1,8 +1,8 @@
+import { getById } from '#helpers';
 import {
   DAY,
   describeDuration,
   diskFreeBytes,
-  getById,
   LOG_SIZE_BYTES,
   MINUTE,
   predictDiskFullTime,

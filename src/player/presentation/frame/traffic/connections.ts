@@ -1,13 +1,6 @@
 // The cables, switches and storage paths of the diagram.
-import {
-  cableId,
-  getById,
-  getGroupState,
-  getOrThrow,
-  isConnectedToNetwork,
-  type Plan,
-  type World,
-} from '#model';
+import { getById, getOrThrow } from '#helpers';
+import { cableId, getGroupState, isConnectedToNetwork, type Plan, type World } from '#model';
 import { partitionOfNode, serviceOf } from '../../state/service-state.ts';
 import { diagramNameOf } from '../diagram-names.ts';
 import { failedComponentsOf, failedPowerFeedsOf } from '../failed-components.ts';

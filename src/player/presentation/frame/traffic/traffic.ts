@@ -1,10 +1,9 @@
 // Follows the users' requests to the server that answers them, or to the place where they fail.
+import { getById, getOrThrow } from '#helpers';
 import {
   cableId,
   databaseCopiesOf,
   databaseFilesOf,
-  getById,
-  getOrThrow,
   hasMailboxServer,
   isMounted,
   isReachableByClients,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeOrdinal } from '../../../../src/model/core/wording/counts-and-lists.ts';
+import { describeOrdinal } from '#helpers';
 
 test.each([
   [1, 'first'],

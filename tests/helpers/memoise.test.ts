@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { memoise } from '#presentation';
+import { memoise } from '#helpers';
 
 test('memoise computes once for each object and key, even if the result is falsy', () => {
   const compute = vi.fn<(owner: { size: number }, factor: number) => number>(
