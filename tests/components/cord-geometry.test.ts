@@ -6,7 +6,7 @@ import {
   poseOf,
   SEATED,
   withinReach,
-} from '#components/simulation/diagram/parts/power/cord-geometry.ts';
+} from '#components/shared/diagram/parts/power/cord-geometry.ts';
 
 const INLET = { x: 185, y: 0 };
 

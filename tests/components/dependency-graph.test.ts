@@ -2,7 +2,7 @@ import { loadScenario, runTimedActions, staticDiagramFrameAt } from '#authoring'
 import {
   dependencyGraphOf,
   type DependencyGraph,
-} from '#components/simulation/static-diagram/dependency-graph.ts';
+} from '#components/shared/static-diagram/dependency-graph.ts';
 import { describeDuration, planOf } from '#model';
 import { resourceHistoriesAt } from '#widgets/failover-steps/index.ts';
 import { expect, test } from 'vitest';

@@ -1,6 +1,6 @@
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
+import { Diagram } from '#components/shared/diagram/Diagram.tsx';
 import { mainActionOf } from '#presentation';
 import { menuActionsAt } from '../player/presentation/support/frames.ts';
 import { playFrom, startOf } from '../player/presentation/support/playthrough.ts';

@@ -1,7 +1,7 @@
 // Checks that diagrams agree with their own labels and with the model, in random runs.
 import { render } from 'preact';
 import { expect, test } from 'vitest';
-import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
+import { Diagram } from '#components/shared/diagram/Diagram.tsx';
 import { formatAction, parseAction, worldAt, type Run } from '#model';
 import { narrateRun, type Frame, type NarratedRun } from '#presentation';
 import { faultRun } from '../model/sweep/faults.ts';

@@ -1,12 +1,12 @@
 import { fireEvent, render } from '@testing-library/preact';
 import { describe, expect, test } from 'vitest';
-import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
+import { Diagram } from '#components/shared/diagram/Diagram.tsx';
 import {
   ELEMENTS_WITH_DEFINITIONS_SELECTOR,
   getTermDefinition,
   termIdOfDiagramElement,
-} from '#components/simulation/diagram/term-definitions.ts';
-import { DiagramWithDefinitions } from '#components/simulation/diagram/DiagramWithDefinitions.tsx';
+} from '#components/shared/diagram/term-definitions.ts';
+import { DiagramWithDefinitions } from '#components/shared/diagram/DiagramWithDefinitions.tsx';
 import type { Frame } from '#presentation';
 import { SCENARIO_OF_EACH_LAYOUT, frameOf } from './support/diagram-frames.ts';
 

@@ -1,6 +1,6 @@
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
+import { Diagram } from '#components/shared/diagram/Diagram.tsx';
 import { frameOf } from './support/diagram-frames.ts';
 
 const draw = (...state: Parameters<typeof frameOf>): Element =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { markSequences } from '#components/annotation/sequences/mark-sequences.ts';
-import { isPinnable } from '#components/simulation/diagram/pinnable.ts';
+import { isPinnable } from '#components/shared/diagram/pinnable.ts';
 import { marker, parseWithMarkers } from '../site/support/markers.ts';
 import { frameOf } from './support/diagram-frames.ts';
 

@@ -1,7 +1,7 @@
 import { render } from '@testing-library/preact';
 import { describe, expect, test } from 'vitest';
-import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
-import { LogPile } from '#components/simulation/diagram/parts/logs/LogPile.tsx';
+import { Diagram } from '#components/shared/diagram/Diagram.tsx';
+import { LogPile } from '#components/shared/diagram/parts/logs/LogPile.tsx';
 import { frameOf } from './support/diagram-frames.ts';
 
 /** Draws a scenario, and returns a function that lists one data attribute of matching elements. */

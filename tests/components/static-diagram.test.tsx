@@ -1,7 +1,7 @@
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { staticDiagramFrameAt } from '#authoring';
-import { StaticClusterDiagram } from '#components/simulation/static-diagram/StaticClusterDiagram.tsx';
+import { StaticClusterDiagram } from '#components/shared/static-diagram/StaticClusterDiagram.tsx';
 
 /** Renders NODE1's power failure at an instant, and returns the diagram's texts. */
 function renderStillAt(at: string) {

@@ -1,4 +1,4 @@
-import { timeLabelOf } from '#components/simulation/static-diagram/time-label.ts';
+import { timeLabelOf } from '#components/shared/static-diagram/time-label.ts';
 import { expect, test } from 'vitest';
 
 test.each([

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { StaticClusterDiagram } from '../../simulation/static-diagram/StaticClusterDiagram.tsx';
+import { StaticClusterDiagram } from '../../shared/static-diagram/StaticClusterDiagram.tsx';
 import type { FrameContent } from './frame-content.ts';
 
 interface Props extends FrameContent {

@@ -4,7 +4,7 @@ import { renderToString } from 'preact-render-to-string';
 import { frameOfMoment, runTimedActions } from '#authoring';
 import type { Plan } from '#model';
 import { endingAt, focusOf, layersLeftWithheld, type DiagramLayer } from '#presentation';
-import { StaticClusterDiagram } from '../../simulation/static-diagram/StaticClusterDiagram.tsx';
+import { StaticClusterDiagram } from '../../shared/static-diagram/StaticClusterDiagram.tsx';
 import type { Marker } from '../markers.ts';
 
 const STILL = '.failure-frame, .step-diagram, .build-up';

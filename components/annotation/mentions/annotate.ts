@@ -2,7 +2,7 @@
 import { HTMLElement, TextNode, parse, type Node } from 'node-html-parser';
 import type { Mentions } from '#authoring';
 import type { PartName } from '#presentation';
-import { markParts } from '../../simulation/diagram/mark-parts.ts';
+import { markParts } from '../../shared/diagram/mark-parts.ts';
 import { figureOfScene, selectsState, type Marker } from '../markers.ts';
 import type { Mention, MentionFinder } from './phrases.ts';
 

@@ -1,7 +1,7 @@
 import { useCallback, useState } from 'preact/hooks';
 import { isPartWithheld, layersOfDiagram, type DiagramLayer } from '#presentation';
 import type { SimulationView } from '#stores';
-import type { DetailLevel } from '../diagram/diagram-props.ts';
+import type { DetailLevel } from '../../shared/diagram/diagram-props.ts';
 
 /** Keeps the failures that a player offers in step with the parts that its diagram shows. */
 export interface ShownParts {

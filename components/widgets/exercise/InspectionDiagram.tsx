@@ -7,12 +7,12 @@ import {
   type InspectedCluster,
   type Finding,
 } from '#widgets/exercise/index.ts';
-import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
-import { Disk } from '../../simulation/diagram/parts/storage/Disk.tsx';
-import { Resource } from '../../simulation/diagram/parts/servers/Resource.tsx';
-import { Server } from '../../simulation/diagram/parts/servers/Server.tsx';
-import { Users } from '../../simulation/diagram/parts/network/Users.tsx';
-import { Wire } from '../../simulation/diagram/parts/network/Wire.tsx';
+import { Canvas } from '../../shared/diagram/parts/Canvas.tsx';
+import { Disk } from '../../shared/diagram/parts/storage/Disk.tsx';
+import { Resource } from '../../shared/diagram/parts/servers/Resource.tsx';
+import { Server } from '../../shared/diagram/parts/servers/Server.tsx';
+import { Users } from '../../shared/diagram/parts/network/Users.tsx';
+import { Wire } from '../../shared/diagram/parts/network/Wire.tsx';
 
 interface Knowledge extends Pick<Finding, 'tone'> {
   readonly statusText: string;

@@ -7,7 +7,7 @@ import {
   type ChoiceEntry,
   type Progress,
 } from '#widgets/exercise/index.ts';
-import { SERVICE_STATUS_LABELS } from '../../simulation/player/status/service-status-labels.ts';
+import { SERVICE_STATUS_LABELS } from '../../shared/controls/service-status-labels.ts';
 
 function CheckOutput({ check, findings, note }: CheckEntry): VNode {
   const { command, label, headings } = CHECKS[check];

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { describeDuration, type Instant } from '#model';
 import { findOutages } from '#presentation';
 import { describeLostMail, type Review } from '#widgets/exercise/index.ts';
-import { SERVICE_STATUS_LABELS } from '../../simulation/player/status/service-status-labels.ts';
+import { SERVICE_STATUS_LABELS } from '../../shared/controls/service-status-labels.ts';
 import {
   linearScaleOf,
   type TimelineScale,

@@ -10,7 +10,7 @@ import {
 } from '#widgets/failover-steps/index.ts';
 import { memo } from '../../shared/rendering/memo.ts';
 import { Padlock } from '../../shared/design-picture/Padlock.tsx';
-import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
+import { Canvas } from '../../shared/diagram/parts/Canvas.tsx';
 import { Span, TimeAxis } from '../../shared/controls/plot/lanes.tsx';
 import { Arrow, At, Handle, Text, Tick } from '../../shared/controls/plot/marks.tsx';
 import { placeLabels, type LabelPlace } from './request-labels.ts';

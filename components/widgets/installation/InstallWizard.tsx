@@ -21,7 +21,7 @@ import { stickyHeaderHeight } from '../../article/index.ts';
 import { adoptStyles } from '../../shared/styles/adopt-styles.ts';
 import { StateIcon } from '../../shared/controls/StateIcon.tsx';
 import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
-import { Diagram } from '../../simulation/diagram/Diagram.tsx';
+import { Diagram } from '../../shared/diagram/Diagram.tsx';
 import { usePlaybackClock } from '../../shared/controls/use-playback-clock.ts';
 import { WidgetControls } from '../../shared/controls/WidgetControls.tsx';
 import styles from './WizardPage.css?inline';

@@ -12,7 +12,7 @@ import { adoptStyles } from '../../shared/styles/adopt-styles.ts';
 import { Span } from '../../shared/controls/plot/lanes.tsx';
 import { Text } from '../../shared/controls/plot/marks.tsx';
 import plotStyles from '../../shared/controls/plot/plot.css?inline';
-import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
+import { Canvas } from '../../shared/diagram/parts/Canvas.tsx';
 import { Slider } from '../../shared/controls/Slider.tsx';
 
 /** The axis leaves room for the slider's handle at both ends. */

@@ -7,7 +7,7 @@ import {
   type QuorumState,
   type SiteLocation,
 } from '#widgets/quorum-votes/index.ts';
-import { DiagramWithDefinitions } from '../../simulation/diagram/DiagramWithDefinitions.tsx';
+import { DiagramWithDefinitions } from '../../shared/diagram/DiagramWithDefinitions.tsx';
 import type { MenuAction } from '../../shared/controls/ToolPanel.tsx';
 import { startDrag } from './drag-voter.ts';
 import type { QuorumController, QuorumControllerProps } from './quorum-controller.ts';

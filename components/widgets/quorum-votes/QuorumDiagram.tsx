@@ -17,27 +17,27 @@ import {
   type SiteLocation,
   type QuorumProduct,
 } from '#widgets/quorum-votes/index.ts';
-import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
-import { Server } from '../../simulation/diagram/parts/servers/Server.tsx';
-import { Users } from '../../simulation/diagram/parts/network/Users.tsx';
-import { Vote } from '../../simulation/diagram/parts/quorum/Vote.tsx';
-import { Witness } from '../../simulation/diagram/parts/quorum/Witness.tsx';
+import { Canvas } from '../../shared/diagram/parts/Canvas.tsx';
+import { Server } from '../../shared/diagram/parts/servers/Server.tsx';
+import { Users } from '../../shared/diagram/parts/network/Users.tsx';
+import { Vote } from '../../shared/diagram/parts/quorum/Vote.tsx';
+import { Witness } from '../../shared/diagram/parts/quorum/Witness.tsx';
 import {
   clientTapOf,
   networkLines,
   routeBetween,
   type Arrangement,
-} from '../../simulation/diagram/sites/arrangement.ts';
-import { entrySiteOf } from '../../simulation/diagram/sites/frame-queries.ts';
-import { Lines } from '../../simulation/diagram/sites/Lines.tsx';
+} from '../../shared/diagram/sites/arrangement.ts';
+import { entrySiteOf } from '../../shared/diagram/sites/frame-queries.ts';
+import { Lines } from '../../shared/diagram/sites/Lines.tsx';
 import {
   EntryRequests,
   NetworkRequests,
   type SiteRoute,
-} from '../../simulation/diagram/sites/NetworkRequests.tsx';
-import { SiteMap, SiteTitle, ThirdSite } from '../../simulation/diagram/sites/SiteMap.tsx';
-import { Tallies } from '../../simulation/diagram/sites/Tallies.tsx';
-import { Refusals, Requests } from '../../simulation/diagram/traffic/Traffic.tsx';
+} from '../../shared/diagram/sites/NetworkRequests.tsx';
+import { SiteMap, SiteTitle, ThirdSite } from '../../shared/diagram/sites/SiteMap.tsx';
+import { Tallies } from '../../shared/diagram/sites/Tallies.tsx';
+import { Refusals, Requests } from '../../shared/diagram/traffic/Traffic.tsx';
 import { quorumRoutesOf } from './quorum-routes.ts';
 
 interface StateProps {

@@ -19,7 +19,7 @@ import { FigureFrame } from '../../shared/controls/FigureFrame.tsx';
 import { StatusBand, type Cost } from '../../shared/controls/StatusBand.tsx';
 import { FaultMenu, ToolPanel } from '../../shared/controls/ToolPanel.tsx';
 import { WidgetControls } from '../../shared/controls/WidgetControls.tsx';
-import { TrafficArea } from '../../simulation/diagram/traffic/TrafficArea.tsx';
+import { TrafficArea } from '../../shared/diagram/traffic/TrafficArea.tsx';
 import { FailureToleranceChart } from './FailureToleranceChart.tsx';
 import { QuorumExplanation } from './QuorumExplanation.tsx';
 import { EditableQuorumDiagram, siteActionsOf } from './EditableQuorumDiagram.tsx';

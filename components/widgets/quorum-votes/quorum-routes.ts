@@ -4,7 +4,7 @@ import {
   quorumToneOf,
   type QuorumState,
 } from '#widgets/quorum-votes/index.ts';
-import type { SiteRoute } from '../../simulation/diagram/sites/NetworkRequests.tsx';
+import type { SiteRoute } from '../../shared/diagram/sites/NetworkRequests.tsx';
 
 /**
  * Returns the route to each active node in the two main sites. Without quorum, a running node in

@@ -8,9 +8,9 @@ import type {
   StepSettings,
 } from '#widgets/replication-loss/index.ts';
 import type { InitialSettings } from '#widgets/figure-settings.ts';
-import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
-import { Disk } from '../../simulation/diagram/parts/storage/Disk.tsx';
-import { LogFile } from '../../simulation/diagram/parts/logs/LogFile.tsx';
+import { Canvas } from '../../shared/diagram/parts/Canvas.tsx';
+import { Disk } from '../../shared/diagram/parts/storage/Disk.tsx';
+import { LogFile } from '../../shared/diagram/parts/logs/LogFile.tsx';
 import { CaseFrame } from '../../shared/controls/CaseFrame.tsx';
 import { SegmentedControl } from '../../shared/controls/SegmentedControl.tsx';
 import { useTextSettings } from '../../shared/controls/use-text-settings.ts';

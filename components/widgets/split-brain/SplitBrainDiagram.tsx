@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { describeSplitBrainPicture, type SplitBrainPicture } from '#widgets/split-brain/index.ts';
-import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
-import { Resource } from '../../simulation/diagram/parts/servers/Resource.tsx';
-import { Server } from '../../simulation/diagram/parts/servers/Server.tsx';
-import { Users } from '../../simulation/diagram/parts/network/Users.tsx';
-import { HeartbeatIcons, Refusals, Requests } from '../../simulation/diagram/traffic/Traffic.tsx';
+import { Canvas } from '../../shared/diagram/parts/Canvas.tsx';
+import { Resource } from '../../shared/diagram/parts/servers/Resource.tsx';
+import { Server } from '../../shared/diagram/parts/servers/Server.tsx';
+import { Users } from '../../shared/diagram/parts/network/Users.tsx';
+import { HeartbeatIcons, Refusals, Requests } from '../../shared/diagram/traffic/Traffic.tsx';
 
 const LINK_LABELS: Readonly<Record<SplitBrainPicture['link'], string>> = {
   advertisements: 'Advertisements',

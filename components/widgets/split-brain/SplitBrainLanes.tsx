@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { splitBrainLanesOf, type SplitBrainEvent } from '#widgets/split-brain/index.ts';
 import { Span, TimeAxis } from '../../shared/controls/plot/lanes.tsx';
 import { Handle, Text, Tick } from '../../shared/controls/plot/marks.tsx';
-import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
+import { Canvas } from '../../shared/diagram/parts/Canvas.tsx';
 import { RangeInput } from '../../shared/controls/RangeInput.tsx';
 
 const LANE_HEIGHT = 22;

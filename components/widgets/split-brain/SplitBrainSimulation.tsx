@@ -23,7 +23,7 @@ import { SegmentedControl } from '../../shared/controls/SegmentedControl.tsx';
 import { StatusBand, type Cost } from '../../shared/controls/StatusBand.tsx';
 import { FaultMenu, ToolPanel, type MenuAction } from '../../shared/controls/ToolPanel.tsx';
 import { WidgetControls } from '../../shared/controls/WidgetControls.tsx';
-import { TrafficArea } from '../../simulation/diagram/traffic/TrafficArea.tsx';
+import { TrafficArea } from '../../shared/diagram/traffic/TrafficArea.tsx';
 import { SplitBrainDiagram } from './SplitBrainDiagram.tsx';
 import { SplitBrainLanes } from './SplitBrainLanes.tsx';
 import { useSplitBrainRun, type SplitBrainPlayer } from './use-split-brain-run.ts';

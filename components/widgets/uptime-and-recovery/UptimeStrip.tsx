@@ -11,7 +11,7 @@ import {
 } from '#widgets/uptime-and-recovery/index.ts';
 import type { InitialSettings } from '#widgets/figure-settings.ts';
 import { percent } from '../../shared/rendering/percent.ts';
-import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
+import { Canvas } from '../../shared/diagram/parts/Canvas.tsx';
 import { PictureFrame } from '../../shared/controls/CaseFrame.tsx';
 import { Slider } from '../../shared/controls/Slider.tsx';
 import { Bar, Bracket, Text, Tick } from '../../shared/controls/plot/marks.tsx';

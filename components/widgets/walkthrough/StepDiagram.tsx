@@ -3,8 +3,8 @@ import type { Frame } from '#presentation';
 import type { WalkthroughState } from '#widgets/stages.ts';
 import type { WalkthroughSource } from '#widgets/walkthrough/index.ts';
 import type { Status } from '../../shared/controls/StatusBand.tsx';
-import { Diagram } from '../../simulation/diagram/Diagram.tsx';
-import { serviceStatusOf } from '../../simulation/player/status/service-status-labels.ts';
+import { Diagram } from '../../shared/diagram/Diagram.tsx';
+import { serviceStatusOf } from '../../shared/controls/service-status-labels.ts';
 
 export const statusOf = ({ status, frame }: WalkthroughState): Status =>
   status ?? serviceStatusOf(frame);

@@ -6,8 +6,8 @@ import type { WalkthroughSource, WalkthroughStep } from '#widgets/walkthrough/in
 import { AnimationSwitch } from '../../shared/controls/AnimationSwitch.tsx';
 import { FigureFrame } from '../../shared/controls/FigureFrame.tsx';
 import { StatusBand, type Cost } from '../../shared/controls/StatusBand.tsx';
-import { markParts } from '../../simulation/diagram/mark-parts.ts';
-import { animateTraffic } from '../../simulation/diagram/traffic/animate-traffic.ts';
+import { markParts } from '../../shared/diagram/mark-parts.ts';
+import { animateTraffic } from '../../shared/diagram/traffic/animate-traffic.ts';
 import { StepDiagram, statusOf } from './StepDiagram.tsx';
 import { useStep } from './use-step.ts';
 

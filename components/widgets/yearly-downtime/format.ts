@@ -1,5 +1,5 @@
 import { describeRoughly, type Milliseconds } from '#model';
-import { withNonBreakingUnits } from '../../simulation/diagram/non-breaking-units.ts';
+import { withNonBreakingUnits } from '../../shared/diagram/non-breaking-units.ts';
 
 export const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 

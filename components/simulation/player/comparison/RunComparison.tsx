@@ -8,9 +8,9 @@ import { ComparisonTimelines } from './ComparisonTimelines.tsx';
 import { StateIcon } from '../../../shared/controls/StateIcon.tsx';
 import { PlaybackRow } from '../../../shared/controls/PlaybackRow.tsx';
 import { prefersReducedMotion } from '../../../browser/reduced-motion.ts';
-import { SERVICE_STATUS_LABELS } from '../status/service-status-labels.ts';
-import { Diagram } from '../../diagram/Diagram.tsx';
-import { withNonBreakingUnits } from '../../diagram/non-breaking-units.ts';
+import { SERVICE_STATUS_LABELS } from '../../../shared/controls/service-status-labels.ts';
+import { Diagram } from '../../../shared/diagram/Diagram.tsx';
+import { withNonBreakingUnits } from '../../../shared/diagram/non-breaking-units.ts';
 
 type RunIndex = 0 | 1;
 const RUN_INDEXES: readonly RunIndex[] = [0, 1];

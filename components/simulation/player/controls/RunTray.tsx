@@ -5,7 +5,7 @@ import { RunMessage } from '../panel/RunMessage.tsx';
 import type { NarrationProps } from '../panel/narration-props.ts';
 import { useVisibleEpisode } from '../panel/visible-story.ts';
 import { MomentList } from '../timeline/KeyMoments.tsx';
-import type { DetailLevel } from '../../diagram/diagram-props.ts';
+import type { DetailLevel } from '../../../shared/diagram/diagram-props.ts';
 import { BreakButton } from './RowButtons.tsx';
 import { playbackCommandsFor } from './playback-commands.ts';
 

@@ -6,7 +6,7 @@ import {
   type NarratedRun,
 } from '#presentation';
 import { memo } from '../../../shared/rendering/memo.ts';
-import { withNonBreakingUnits } from '../../diagram/non-breaking-units.ts';
+import { withNonBreakingUnits } from '../../../shared/diagram/non-breaking-units.ts';
 
 interface CauseChainProps {
   readonly narratedRun: NarratedRun;

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { VNode } from 'preact';
 import { isCausedByAction, type Instant, type SimulationEvent } from '#model';
 import { causeChainOf, describeElapsedTime, sentenceFor, type NarratedRun } from '#presentation';
-import { withNonBreakingUnits } from '../../diagram/non-breaking-units.ts';
+import { withNonBreakingUnits } from '../../../shared/diagram/non-breaking-units.ts';
 
 interface EventCausesProps {
   readonly narratedRun: NarratedRun;

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { runCostAt, runCostsAt } from '#presentation';
 import { isAtEnding, type SimulationView } from '#stores';
-import { withNonBreakingUnits } from '../../diagram/non-breaking-units.ts';
+import { withNonBreakingUnits } from '../../../shared/diagram/non-breaking-units.ts';
 import { describeMomentTime } from '../timeline/markers.ts';
 
 interface NoteProps {

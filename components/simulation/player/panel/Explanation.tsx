@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { withNonBreakingUnits } from '../../diagram/non-breaking-units.ts';
+import { withNonBreakingUnits } from '../../../shared/diagram/non-breaking-units.ts';
 
 /** The paragraph below a headline. If it is too long for its box, the keyboard can scroll it. */
 export function Explanation({ text }: { readonly text: string }): VNode {

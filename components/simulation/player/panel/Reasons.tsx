@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { outageBreakdownOf, type Ending, type NarratedEvent } from '#presentation';
 import { Popover } from '../../../shared/controls/Popover.tsx';
-import { withNonBreakingUnits } from '../../diagram/non-breaking-units.ts';
+import { withNonBreakingUnits } from '../../../shared/diagram/non-breaking-units.ts';
 import { CauseChain } from '../events/CauseChain.tsx';
 import { MomentList } from '../timeline/KeyMoments.tsx';
 import { DowntimeBreakdown } from './DowntimeBreakdown.tsx';

@@ -1,7 +1,7 @@
 import { render, type ComponentChildren, type VNode } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import type { ServiceStatus } from '#presentation';
-import { SERVICE_STATUS_LABELS } from '../status/service-status-labels.ts';
+import { SERVICE_STATUS_LABELS } from '../../../shared/controls/service-status-labels.ts';
 
 /** The approximate timeline width on a laptop, in pixels, used to decide whether a label fits. */
 const TIMELINE_WIDTH_PX = 1_100;

@@ -8,7 +8,7 @@ import {
   type NarratedRun,
   type ServiceStatus,
 } from '#presentation';
-import type { DetailLevel } from '../../diagram/diagram-props.ts';
+import type { DetailLevel } from '../../../shared/diagram/diagram-props.ts';
 
 /** The labels of each failover step on the timeline and in the downtime breakdown. */
 export const TIMELINE_STEP_LABELS: Readonly<

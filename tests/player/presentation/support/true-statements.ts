@@ -8,7 +8,7 @@ import {
   type World,
 } from '#model';
 import { describeFrame, describeResultBriefly, sentenceFor } from '#presentation';
-import { serviceStatusOf } from '../../../../components/simulation/player/status/service-status-labels.ts';
+import { serviceStatusOf } from '../../../../components/shared/controls/service-status-labels.ts';
 import type { Fault } from '../../../../src/player/presentation/recovery/faults.ts';
 import type { Diagnosis, Statement } from '../../../../src/player/presentation/ending/statement.ts';
 import { headlineOf } from '../../../../src/player/presentation/narration/event-messages.ts';

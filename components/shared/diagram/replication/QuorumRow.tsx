@@ -1,0 +1,51 @@
+import type { VNode } from 'preact';
+import type { VotesView, VoteView, WitnessView } from '#presentation';
+import { memo } from '../../rendering/memo.ts';
+import { Label } from '../parts/Part.tsx';
+import { Vote } from '../parts/quorum/Vote.tsx';
+import { Witness } from '../parts/quorum/Witness.tsx';
+
+interface QuorumRowProps {
+  readonly votes: VotesView;
+  readonly witness: WitnessView | null;
+  /** The IDs of the two nodes. */
+  readonly left: string;
+  readonly right: string;
+  /** True while a node is trying to get quorum. */
+  readonly isDeciding: boolean;
+}
+
+/** Draws each node's vote below it, the witness between them, and the total. */
+export const QuorumRow = memo((props: QuorumRowProps): VNode => {
+  const { votes, witness, left, right, isDeciding } = props;
+  const { voters, counted, total, needed, tone, isForced } = votes;
+  const voteOf = (id: string): VoteView['state'] | undefined =>
+    voters.find((voter) => voter.id === id)?.state;
+  const nodeVote = (id: string): VNode => (
+    <span class="node-vote" data-holds-witness={witness?.lockingNode === id}>
+      <Vote state={voteOf(id)} />
+    </span>
+  );
+  return (
+    <div class="quorum-row" data-deciding={isDeciding || undefined}>
+      {nodeVote(left)}
+      {witness ? (
+        <Witness
+          witness={witness}
+          title="Witness on a third server"
+          shortStatusText={witness.shortStatusText}
+          vote={voteOf(witness.id)}
+        />
+      ) : (
+        <span />
+      )}
+      {nodeVote(right)}
+      <b data-tone={tone} data-votes={counted}>
+        <Label
+          full={`${counted} of ${total} votes,\n${needed} needed${isForced ? ' (quorum forced)' : ''}`}
+          short={`${counted} of ${total}\n${isForced ? 'forced' : 'votes'}`}
+        />
+      </b>
+    </div>
+  );
+});

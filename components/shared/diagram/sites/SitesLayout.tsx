@@ -1,0 +1,185 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { describeOutdatedNodes, type Frame, type RequestRouteView } from '#presentation';
+import { StateIcon } from '../../controls/StateIcon.tsx';
+import type { DiagramLayoutProps } from '../diagram-props.ts';
+import { DiskArray } from '../parts/storage/DiskArray.tsx';
+import { Legend } from '../parts/Legend.tsx';
+import { Label } from '../parts/Part.tsx';
+import { Users } from '../parts/network/Users.tsx';
+import { Witness } from '../parts/quorum/Witness.tsx';
+import { StorageFooter } from '../storage/StorageFooter.tsx';
+import { busyRoutesOf } from '../traffic/busy-routes.ts';
+import { WIDE_COLUMNS } from './arrangement.ts';
+import { ClusterNode } from './ClusterNode.tsx';
+import { entrySiteOf, servingNodesOf, showsDisks } from './frame-queries.ts';
+import { EntryRequests } from './NetworkRequests.tsx';
+import { Networks } from './Networks.tsx';
+import { SiteMap, SiteTitle, ThirdSite, type MappedSite } from './SiteMap.tsx';
+import { Tallies } from './Tallies.tsx';
+import { Wiring } from './Wiring.tsx';
+
+interface FrameProps {
+  readonly frame: Frame;
+}
+
+/** Draws the clients. The model counts them only for a clustered mailbox server. */
+function Clients({ frame: { clients, databases, replicas, service } }: FrameProps): VNode {
+  if (clients.count > 0 && !databases) return <Users clients={clients} />;
+  const count = databases?.rows.length ?? 2;
+  const mounted = databases?.rows.filter(({ mountedCount }) => mountedCount > 0).length ?? 1;
+  const connected =
+    service === 'online' ? count : service === 'degraded' ? Math.min(mounted, count - 1) : 0;
+  const noun = databases ? 'Users' : 'Clients';
+  const [working, failing] = replicas ? ['can write', 'cannot write'] : ['connected', 'offline'];
+  const label =
+    service === 'degraded'
+      ? `Some ${noun.toLowerCase()} offline`
+      : `${noun} ${connected > 0 ? working : failing}`;
+  return <Users clients={{ count, connected }} label={label} />;
+}
+
+/** Explains the numbers on a database's copies, which appear only while one of them mounts. */
+function RankKey({ frame: { databases } }: FrameProps): VNode | null {
+  return databases?.rows.some(({ copies }) => copies.some(({ rank }) => rank)) ? (
+    <span class="rank-key">
+      <b class="copy-rank">1</b> <Label full="order in best copy selection" short="best" />
+    </span>
+  ) : null;
+}
+
+/** Longer names do not fit in the witness's box. */
+const MAX_LISTED_NAMES_LENGTH = 10;
+
+function RemoteWitness({ frame: { witness, quorum, sites } }: FrameProps): VNode | null {
+  if (!witness) return null;
+  const { id, statusText, isRetryPending, outdatedNodes = [] } = witness;
+  const refusal =
+    outdatedNodes.join('').length > MAX_LISTED_NAMES_LENGTH
+      ? '; outdated nodes cannot lock it'
+      : describeOutdatedNodes(witness);
+  const status = isRetryPending ? `reachable, but ${statusText}` : statusText + refusal;
+  return (
+    <Witness
+      witness={{ ...witness, statusText: status }}
+      title="Witness"
+      shortStatusText={sites.length > 0 ? (witness.shortStatusText ?? statusText) : undefined}
+      vote={quorum?.votes[id]}
+    />
+  );
+}
+
+function Footer({
+  frame: { databases, replicas, mail, backup, service },
+  isLive,
+}: DiagramLayoutProps): VNode {
+  if (replicas)
+    return (
+      <Legend traffic="cluster">
+        <span data-commit="commit">commit</span>
+        <span data-commit="acknowledgement">acknowledgement</span>
+      </Legend>
+    );
+  if (databases)
+    return (
+      <Legend traffic="cluster">
+        <span class="active-copy-key">active copy</span>
+        <span>
+          <StateIcon tone="online" />
+          passive copy
+        </span>
+      </Legend>
+    );
+  // A player states the outcome in its status band and its ending.
+  const outcome = isLive ? null : mail;
+  const late = service === 'online' ? (outcome?.late ?? 0) : 0;
+  return (
+    <StorageFooter
+      lost={outcome?.lost ?? 0}
+      late={late}
+      isRolledForward={backup?.isRolledForward ?? false}
+      hasLegend
+      traffic="cluster"
+    />
+  );
+}
+
+/** Returns the sites to draw. A cluster without sites gets a single one, headed by its networks. */
+function mappedSitesOf(
+  frame: Frame,
+  routes: readonly RequestRouteView[],
+  witness: ComponentChildren,
+  networks: VNode,
+): readonly MappedSite[] {
+  const { nodes, sites } = frame;
+  const requestsInto = (site: number): VNode => (
+    <EntryRequests frame={frame} routes={routes} site={site} />
+  );
+  return sites.length > 0
+    ? sites.map((site, index) => ({
+        ...site,
+        heading: (
+          <>
+            {requestsInto(index)}
+            <SiteTitle {...site} />
+          </>
+        ),
+        witness: site.hasWitness && witness,
+      }))
+    : [
+        {
+          id: 'only',
+          nodes: nodes.map(({ id }) => id),
+          heading: (
+            <>
+              {requestsInto(0)}
+              {networks}
+            </>
+          ),
+          witness,
+        },
+      ];
+}
+
+/** Draws up to eight nodes and their witness in their sites, with the votes of each partition. */
+export function SitesLayout(props: DiagramLayoutProps): VNode {
+  const { frame, detail, isSmall } = props;
+  const { nodes, sites, storage, quorum, isLinked } = frame;
+  const witness = frame.witness && <RemoteWitness frame={frame} />;
+  const networks = <Networks {...props} />;
+  const entries = new Set(servingNodesOf(frame).map((id) => entrySiteOf(frame, id)));
+  const routes = busyRoutesOf(props);
+  const hasSites = sites.length > 0;
+  const mappedSites = mappedSitesOf(frame, routes, witness, networks);
+  const hasThirdSite = hasSites && witness && !sites.some(({ hasWitness }) => hasWitness);
+  return (
+    <div
+      class="sites-layout"
+      data-elastic={(!isSmall && nodes.length <= WIDE_COLUMNS) || undefined}
+      data-detail={detail}
+      data-entries={[...entries].join(' ')}
+      data-dag={frame.databases ? '' : undefined}
+    >
+      <div class="sites-summary">
+        <Clients frame={frame} />
+        <RankKey frame={frame} />
+      </div>
+      {hasThirdSite && <ThirdSite>{witness}</ThirdSite>}
+      <SiteMap
+        sites={mappedSites}
+        isLinked={isLinked}
+        names={nodes.map(({ name }) => name)}
+        renderServer={(id) => {
+          const node = nodes.find((candidate) => candidate.id === id);
+          return node ? <ClusterNode {...props} node={node} /> : null;
+        }}
+        renderWiring={(arrangement) => (
+          <Wiring frame={frame} arrangement={arrangement} isSmall={isSmall} routes={routes} />
+        )}
+      />
+      {showsDisks(frame, isSmall) && <DiskArray storage={storage} isShared votes={quorum?.votes} />}
+      {quorum && <Tallies tallies={quorum.tallies} sites={sites} />}
+      {!isSmall && hasSites && networks}
+      {!isSmall && <Footer {...props} />}
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+import type { VNode } from 'preact';
+import type { DiagramParts, Frame } from '#presentation';
+import { Diagram } from '../diagram/Diagram.tsx';
+import { StateIcon } from '../controls/StateIcon.tsx';
+import { serviceStatusOf } from '../controls/service-status-labels.ts';
+import { timeLabelOf } from './time-label.ts';
+
+interface StaticClusterDiagramProps {
+  readonly frame: Frame;
+  /** The formatted time since the first action. Without it, the diagram has no status line. */
+  readonly time: string | undefined;
+  /** The parts to emphasise. Only an article's diagrams can do this. */
+  readonly focus?: DiagramParts;
+  /** True to leave out the users and their network. */
+  readonly isCropped?: boolean;
+  /** False to leave out the timeouts of an availability group. */
+  readonly showsTimeouts?: boolean;
+}
+
+/** Draws the cluster at one instant, below the state of its service. */
+export function StaticClusterDiagram({
+  frame,
+  time,
+  focus,
+  isCropped = false,
+  showsTimeouts = true,
+}: StaticClusterDiagramProps): VNode {
+  const { tone, headline } = serviceStatusOf(frame);
+  return (
+    <div class={isCropped ? 'static-diagram cropped' : 'static-diagram'}>
+      {time !== undefined && (
+        <div class="static-status" data-tone={tone}>
+          <StateIcon tone={tone} />
+          <b>{headline}</b> <span>{timeLabelOf(time)}</span>
+        </div>
+      )}
+      <Diagram
+        frame={frame}
+        focus={focus}
+        detail={frame.replicas && showsTimeouts ? 'timeouts' : 'parts'}
+        isSmall
+      />
+    </div>
+  );
+}
