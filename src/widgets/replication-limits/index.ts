@@ -4,7 +4,7 @@ import { REPLAY_LAG, SLOW_LINK } from './scr.ts';
 
 export type { DivergencePicture, MountDialPicture } from './ccr.ts';
 export type { ReplayLagPicture, SlowLinkPicture } from './scr.ts';
-export { sweepTableOf, type Stop, type Sweep } from './sweep.ts';
+export { sweepTextOf, type Stop, type Sweep } from './sweep.ts';
 
 /** The sweep of each MDX component. */
 export const SWEEPS = {

@@ -2,13 +2,15 @@
 import { actionsOfScriptedRun, type Instant, type Plan } from '#model';
 import { narrateRun, type CopySideView, type NarratedRun } from '#presentation';
 import { SettingError } from '../figure-settings.ts';
+import type { FigureText } from '../figure-text.ts';
 import type { FigureVerdict } from '../verdict.ts';
 import { copiesAt, localCopyOf } from './activation.ts';
 import type { DamageSettings } from './settings.ts';
 
-export const DAMAGE_TITLE = 'Which damage reaches the passive copy?';
-/** Follows the author's caption. */
-export const DAMAGE_NOTE = 'The squares are illustrative pages.';
+export const DAMAGE_TEXT: FigureText = {
+  title: 'Which damage reaches the passive copy?',
+  note: 'The squares are illustrative pages.',
+};
 
 export interface DamageState {
   readonly isActiveDamaged: boolean;

@@ -3,7 +3,7 @@ import { describeDuration, HOUR, type Instant, type Plan } from '#model';
 import { describeLoss, type CopySideView, type DiskView, type LogFileView } from '#presentation';
 import { formatHours } from '../availability-format.ts';
 import type { FigureVerdict } from '../verdict.ts';
-import type { Table } from '../widget.ts';
+import type { FigureTable, FigureText } from '../figure-text.ts';
 import {
   RESPONSE_TIME,
   copiesAt,
@@ -121,11 +121,10 @@ export const simulateDiskFailures = (plan: Plan): readonly DiskFailure[] => [
 ];
 
 /** Lists the results, for print and the Markdown export. */
-export function diskFailureTableOf(
-  failures: readonly DiskFailure[],
-): Table & { readonly caption: string } {
+function diskFailureTableOf(failures: readonly DiskFailure[]): FigureTable {
   return {
-    caption: `An administrator activates the passive copy ${describeDuration(RESPONSE_TIME)} after the failure.`,
+    label: 'Result of each disk failure',
+    note: `An administrator activates the passive copy ${describeDuration(RESPONSE_TIME)} after the failure.`,
     headings: ['Failure', 'Result', 'Cost'],
     rows: failures.map(({ title, steps: { activation } }) => {
       const { text, details: [reason = '', cost = ''] = [] } = activation.verdict;
@@ -133,3 +132,8 @@ export function diskFailureTableOf(
     }),
   };
 }
+
+export const diskFailuresTextOf = (failures: readonly DiskFailure[]): FigureText => ({
+  title: 'Which disk failure loses data?',
+  table: diskFailureTableOf(failures),
+});

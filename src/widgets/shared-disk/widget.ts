@@ -1,7 +1,8 @@
 import { adjustableFigure } from '../figure-settings.ts';
-import { PICTURE_CAPTION, captionOf, tableToMarkdown, type Widget } from '../widget.ts';
+import { figureToMarkdown } from '../figure-text.ts';
+import { PICTURE_CAPTION, captionOf, type Widget } from '../widget.ts';
 import { SPLIT_BRAIN_NOTE, SPLIT_BRAIN_PANELS } from './split-brain-panels.ts';
-import { TAKEOVER_QUESTION, takeoverDesignOf, takeoverTableOf } from './shared-disk.ts';
+import { TAKEOVER_QUESTION, takeoverDesignOf, takeoverTextOf } from './shared-disk.ts';
 import { takeoverResultsOf } from './takeover.ts';
 import { TAKEOVER_SETTINGS } from './settings.ts';
 
@@ -30,7 +31,7 @@ export const Takeover = {
   example: '<Takeover caption="Only one rule works in both cases." />',
   toMarkdown(usage, { builtIn }) {
     const design = takeoverDesignOf(usage.attributes['rule']);
-    const table = takeoverTableOf(takeoverResultsOf(builtIn), design);
-    return `**${TAKEOVER_QUESTION}** ${captionOf(usage)} ${design.note}\n\n${tableToMarkdown(table)}`;
+    const text = takeoverTextOf(takeoverResultsOf(builtIn), design);
+    return figureToMarkdown(usage, { ...text, title: TAKEOVER_QUESTION });
   },
 } satisfies Widget;

@@ -2,7 +2,7 @@ import { getById } from '#helpers';
 import { formatHours, formatNumber } from '../availability-format.ts';
 import { CCR_DISK_CAVEAT } from '../ccr-disk-caveat.ts';
 import type { FigureVerdict } from '../verdict.ts';
-import type { Table } from '../widget.ts';
+import type { FigureTable, FigureText } from '../figure-text.ts';
 import type { RecoverySettings } from './settings.ts';
 
 export type RecoveryDesign = NonNullable<RecoverySettings['design']>;
@@ -124,13 +124,11 @@ export function incidentOf(results: RecoveryResults, settings: RecoverySettings)
 }
 
 /** Compares all designs for one failure, for print and the Markdown export. */
-export function recoveryTableOf(
-  results: RecoveryResults,
-  settings: RecoverySettings,
-): Table & { readonly caption: string } {
+function recoveryTableOf(results: RecoveryResults, settings: RecoverySettings): FigureTable {
   const { age, rpo, rto } = incidentOf(results, settings);
   return {
-    caption: `The database disk and the log disk fail ${formatHours(age)} after the last backup. The RPO is ${formatHours(rpo)}, and the RTO is ${formatHours(rto)}.`,
+    label: 'Downtime and data loss of each design',
+    note: `The database disk and the log disk fail ${formatHours(age)} after the last backup. The RPO is ${formatHours(rpo)}, and the RTO is ${formatHours(rto)}.`,
     headings: ['Design', 'Data lost', 'Downtime', 'Result'],
     rows: RECOVERY_DESIGNS.map(({ id, label, recovery }) => {
       const { loss, lostItems, downtime, verdicts } = incidentOf(results, {
@@ -146,3 +144,11 @@ export function recoveryTableOf(
     }),
   };
 }
+
+export const recoveryTextOf = (
+  results: RecoveryResults,
+  settings: RecoverySettings,
+): FigureText => ({
+  title: 'RPO and RTO',
+  table: recoveryTableOf(results, settings),
+});

@@ -7,6 +7,7 @@ import {
   formatNumber,
 } from '../availability-format.ts';
 import { TARGET_NINES } from '../availability-verdict.ts';
+import type { FigureText } from '../figure-text.ts';
 import type { UptimeSettings } from './settings.ts';
 
 /** The values of the two sliders, in hours. */
@@ -34,8 +35,10 @@ export interface UptimeYear {
   readonly description: string;
 }
 
-export const UPTIME_NOTE =
-  'Real failures are not evenly spaced. Short outages are drawn wider than they are.';
+export const UPTIME_TEXT: FigureText = {
+  title: 'MTBF, MTTR and nines',
+  note: 'Real failures are not evenly spaced. Short outages are drawn wider than they are.',
+};
 
 /** Keeps two digits after the nines, or more if rounding would add a nine. */
 function formatRoundedAvailability(unavailability: number): string {

@@ -1,6 +1,7 @@
 import { adjustableFigure, parseSettings } from '../figure-settings.ts';
-import { FIGURE_CAPTION, tableToMarkdown, type Widget } from '../widget.ts';
-import { recoveryTableOf, simulateRecoveries, uptimeYearOf } from './index.ts';
+import { figureToMarkdown } from '../figure-text.ts';
+import { FIGURE_CAPTION, type Widget } from '../widget.ts';
+import { recoveryTextOf, simulateRecoveries, uptimeYearOf } from './index.ts';
 import { RECOVERY_SETTINGS, UPTIME_SETTINGS } from './settings.ts';
 
 export const Uptime = {
@@ -11,9 +12,15 @@ export const Uptime = {
   allowedChildren: 'nothing',
   isInteractive: true,
   example: '<Uptime mtbf="30d" mttr="4h" caption="One outage a month." />',
-  toMarkdown({ attributes }) {
-    const { description, formula } = uptimeYearOf(parseSettings(UPTIME_SETTINGS, attributes));
-    return `**Uptime over a year.** ${attributes['caption'] ?? ''}\n\n${description}\n\nMTBF ÷ (MTBF + MTTR) = ${formula}`;
+  toMarkdown(usage) {
+    const { description, formula } = uptimeYearOf(parseSettings(UPTIME_SETTINGS, usage.attributes));
+    // The page's note is about the strip, which the export does not have.
+    return figureToMarkdown(
+      usage,
+      { title: 'Uptime over a year' },
+      description,
+      `MTBF ÷ (MTBF + MTTR) = ${formula}`,
+    );
   },
 } satisfies Widget;
 
@@ -25,11 +32,9 @@ export const Recovery = {
   allowedChildren: 'nothing',
   isInteractive: true,
   example: '<Recovery rpo="1h" rto="2h" caption="Which designs meet both objectives?" />',
-  toMarkdown({ attributes }, { builtIn }) {
-    const table = recoveryTableOf(
-      simulateRecoveries(builtIn),
-      parseSettings(RECOVERY_SETTINGS, attributes),
-    );
-    return `**Recovery timeline.** ${attributes['caption'] ?? ''}\n\n${table.caption}\n\n${tableToMarkdown(table)}`;
+  toMarkdown(usage, { builtIn }) {
+    const settings = parseSettings(RECOVERY_SETTINGS, usage.attributes);
+    const text = recoveryTextOf(simulateRecoveries(builtIn), settings);
+    return figureToMarkdown(usage, { ...text, title: 'Recovery timeline' });
   },
 } satisfies Widget;

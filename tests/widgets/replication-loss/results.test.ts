@@ -3,7 +3,8 @@ import { loadBuiltInScenario } from '#authoring';
 import { actionsOfScriptedRun, planOf, type Plan, type Scenario } from '#model';
 import { narrateRun } from '#presentation';
 import {
-  dumpsterTableOf,
+  DAMAGE_TEXT,
+  dumpsterTextOf,
   envelopeGridOf,
   simulateAccidents,
   simulateDiskFailures,
@@ -17,7 +18,7 @@ const lcr = loadBuiltInScenario('lcr');
 const planWith = (parameters: Partial<Scenario['parameters']> = {}): Plan =>
   planOf({ ...lcr, parameters: { ...lcr.parameters, ...parameters } });
 const lossesOf = (plan: Plan): unknown[] =>
-  dumpsterTableOf(simulateSuspensions(plan)).rows.map(([, lost]) => lost);
+  dumpsterTextOf(simulateSuspensions(plan)).table.rows.map(([, lost]) => lost);
 
 test('the current log reaches the passive copy only if the log disk is readable (aa998823)', () => {
   const newestLogs = simulateDiskFailures(planWith()).map(({ steps }) =>
@@ -129,5 +130,6 @@ test('the Markdown export has the results', () => {
   expect(DiskFailures.toMarkdown(usage, loader)).toContain('1 draft lost');
   expect(Redelivery.toMarkdown(usage, loader)).toContain('Redelivered');
   expect(Damage.toMarkdown(usage, loader)).toContain('both copies');
+  expect(Damage.toMarkdown(usage, loader)).toContain(DAMAGE_TEXT.note);
   expect(Dumpster.toMarkdown(usage, loader)).toContain('| 717 | 245 | 241 |');
 });
