@@ -1,10 +1,9 @@
-import { readdirSync } from 'node:fs';
+import { globSync } from 'node:fs';
+import { sep } from 'node:path';
 import { expect, test } from 'vitest';
 import { PRESENTATION_FOLDERS } from '../../tools/layers.ts';
 
 test('every folder of the presentation layer has a place in the order of imports', () => {
-  const folders = readdirSync('src/player/presentation', { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(({ name }) => name);
-  expect(folders.toSorted()).toEqual(PRESENTATION_FOLDERS.toSorted());
+  const files = globSync('*/**/*.ts', { cwd: 'src/player/presentation' });
+  expect(new Set(files.map((file) => file.split(sep)[0]))).toEqual(new Set(PRESENTATION_FOLDERS));
 });
