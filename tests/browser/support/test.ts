@@ -11,6 +11,8 @@ Error.stackTraceLimit = 20;
 interface Options {
   /** Patterns for the browser errors that a test expects, such as a 404. Any other error fails it. */
   expectedErrors: readonly RegExp[];
+  /** Set this if a test animates nothing, and would only wait for the slower frames. */
+  fullFrameRate: boolean;
 }
 
 interface ErrorWatchFixture {
@@ -27,6 +29,7 @@ export const test = base.extend<Options & ErrorWatchFixture, { cueSelector: void
     { scope: 'worker', auto: true },
   ],
   expectedErrors: [[], { option: true }],
+  fullFrameRate: [false, { option: true }],
   // Without its article, a test of the supplied content would only wait for its timeout.
   page: async ({ page }, use, { tags }) => {
     const goto = page.goto.bind(page);
@@ -39,8 +42,8 @@ export const test = base.extend<Options & ErrorWatchFixture, { cueSelector: void
     await use(page);
   },
   watch: [
-    async ({ context, baseURL, expectedErrors }, use) => {
-      await limitFrameRate(context);
+    async ({ context, baseURL, expectedErrors, fullFrameRate }, use) => {
+      if (!fullFrameRate) await limitFrameRate(context);
       const errors: string[] = [];
       context.on('console', (message) => {
         if (message.type() !== 'error') return;

@@ -1,0 +1,2 @@
+export { pressActions } from './press-actions.ts';
+export { readArticle } from './read-article.ts';
