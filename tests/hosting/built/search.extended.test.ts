@@ -4,10 +4,15 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { LISTED_CAUSES, listCodes } from '#log-analyzer';
 import { prepareSearchIndex, search, type SearchIndex } from '#search';
+import { allAddressesOf } from '../../support/moved-anchors.ts';
 import { dist } from '../support/dist.ts';
 
 const indexFile = JSON.parse(readFileSync(join(dist, 'search.json'), 'utf8')) as SearchIndex;
 const searchIndex = prepareSearchIndex(indexFile);
+
+/** Includes each result's former addresses, so that an expectation survives a reworded heading. */
+const topAddresses = (query: string, count: number): string[] =>
+  search(searchIndex, query, count).results.flatMap(({ address }) => allAddressesOf(address));
 
 test.each([
   ['split brain', 'glossary/#split-brain'],
@@ -71,15 +76,14 @@ test.each([
   ],
   ['why not just two servers?', 'articles/votes/#why-two-nodes-need-a-witness'],
 ])('the top result for “%s” is %s', (query, expectedAddress) => {
-  expect(search(searchIndex, query).results[0]?.address).toBe(expectedAddress);
+  expect(topAddresses(query, 1)).toContain(expectedAddress);
 });
 
 test('searching for “corruption” ranks the section with that heading above the troubleshooting entry', () => {
-  const topResults = search(searchIndex, 'corruption').results.slice(0, 2);
-  expect(topResults.map(({ address }) => address)).toEqual([
+  expect(topAddresses('corruption', 1)).toContain(
     'articles/local-continuous-replication/#database-corruption-and-accidental-deletion',
-    'symptoms/#database-is-corrupt',
-  ]);
+  );
+  expect(topAddresses('corruption', 2)).toContain('symptoms/#database-is-corrupt');
 });
 
 test.each([
@@ -101,8 +105,7 @@ test.each([
   ['apply SP3 to my CCR cluster', /patch-night\/#related-maintenance-tasks/],
   ['Restore-StorageGroupCopy', /#activating-the-passive-copy/],
 ])('“%s” finds its section in the top three results', (query, expected) => {
-  const addresses = search(searchIndex, query, 3).results.map(({ address }) => address);
-  expect(addresses).toContainEqual(expect.stringMatching(expected));
+  expect(topAddresses(query, 3)).toContainEqual(expect.stringMatching(expected));
 });
 
 /** Questions that administrators asked, mostly in public, and the sections that answer them. */
@@ -134,10 +137,7 @@ const QUESTIONS = {
 test.each(Object.entries(QUESTIONS))(
   'searching for “%s” returns the expected page in the top five results',
   (query, expectedAddress) => {
-    const topResults = search(searchIndex, query).results.slice(0, 5);
-    expect(topResults.map(({ address }) => address)).toContainEqual(
-      expect.stringContaining(expectedAddress),
-    );
+    expect(topAddresses(query, 5)).toContainEqual(expect.stringContaining(expectedAddress));
   },
 );
 
@@ -229,8 +229,7 @@ test.each([
   ['logs ended up on the same drive as the database', /#move-the-transaction-logs/],
   ['how long to get mail back from backup', /#recovering-a-single-server/],
 ])('“%s” is answered in the top three results', (query, expected) => {
-  const addresses = search(searchIndex, query, 3).results.map(({ address }) => address);
-  expect(addresses).toContainEqual(expect.stringMatching(expected));
+  expect(topAddresses(query, 3)).toContainEqual(expect.stringMatching(expected));
 });
 
 test.each([
@@ -296,7 +295,7 @@ test.each([
   'how to add up SLAs',
   'cumulative uptime',
 ])('“%s” finds the section on calculating availability', (query) => {
-  expect(search(searchIndex, query, 3).results.map(({ address }) => address)).toContain(
+  expect(topAddresses(query, 3)).toContain(
     'articles/high-availability-fundamentals/#calculating-availability-in-series-and-in-parallel',
   );
 });
@@ -313,5 +312,5 @@ test.each([
   ['swap quorum drive', 'symptoms/#quorum-disk-lost'],
   ['format the quorum disk', 'articles/setting-up-a-single-copy-cluster/#prepare-shared-storage'],
 ])('the destructive job “%s” finds its warning in the top three results', (query, warning) => {
-  expect(search(searchIndex, query, 3).results.map(({ address }) => address)).toContain(warning);
+  expect(topAddresses(query, 3)).toContain(warning);
 });

@@ -1,44 +1,51 @@
+// Guards advice that could lose data if it were wrong. Each test finds its subject by anchors, links,
+// commands and product terms, so that the text around them can be reworded and reordered.
 /** @module-tag content */
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readProductComparison } from '#authoring';
-import { parseHtmlPage } from '#hosting';
 import { detectionChartRows } from '#site';
+import { findInSection, hasLinkTo, leadsTo, pageAt } from '../support/built-pages.ts';
 
-const pageAt = (path: string) => parseHtmlPage(readFileSync(`dist/${path}/index.html`, 'utf8'));
+const LCR = 'articles/managing-local-continuous-replication/';
+const CHECK_COPY = `${LCR}#check-the-passive-copy-for-damage`;
+const ACTIVATE = `${LCR}#activating-the-passive-copy`;
+const START_UP = 'articles/starting-again/#start-up-order-after-a-power-failure';
 
-/** Returns the links of each case in the innermost list of the LCR procedures that has a text. */
-function linksOfCases(text: string): (string | undefined)[][] | undefined {
-  return pageAt('articles/managing-local-continuous-replication')
-    .querySelectorAll('ol ul')
-    .findLast((list) => list.text.includes(text))
-    ?.querySelectorAll('li')
-    .map((item) => item.querySelectorAll('a').map((link) => link.getAttribute('href')));
+/** Returns the text of the cases in a procedure's list that lead to `target`, and of the other cases in that list. */
+function casesIn(procedure: string, target: string) {
+  const list = findInSection(procedure, 'ol ul').findLast((each) => hasLinkTo(each, target));
+  const cases = list?.querySelectorAll('li') ?? [];
+  const textOf = (isLinked: boolean): string =>
+    cases
+      .filter((item) => hasLinkTo(item, target) === isLinked)
+      .map(({ text }) => text.replaceAll(/\s+/g, ' '))
+      .join('\n');
+  return { linked: textOf(true), others: textOf(false) };
 }
 
 // TechNet aa998823: a corrupt log that has already been replayed can be ignored.
 test('a damaged log leads to a reseed only if it has not been replayed', () => {
-  const [replayed, required] = linksOfCases('fully replayed') ?? [];
-  expect(replayed).toEqual([]);
-  expect(required).toContain('#reseed-the-passive-copy');
+  const { linked, others } = casesIn(CHECK_COPY, `${LCR}#reseed-the-passive-copy`);
+  expect(linked).toMatch(/required/i);
+  expect(others).toMatch(/replayed/i);
 });
 
 test('unreadable active logs do not call for a check of the passive copy', () => {
-  const [activeFault, passiveFault] = linksOfCases('failed inspection') ?? [];
-  expect(activeFault).toEqual([]);
-  expect(passiveFault).toContain('#check-the-passive-copy-for-damage');
+  const { linked, others } = casesIn(ACTIVATE, CHECK_COPY);
+  expect(linked).toMatch(/inspection/i);
+  expect(others).toContain(String.raw`L:\SG1`);
 });
 
 // TechNet aa996024: Restore-StorageGroupCopy ends replication, and -ReplaceLocations changes the paths.
 test('an interrupted activation continues with the method that it began with', () => {
-  expect(linksOfCases('-ReplaceLocations')).toEqual([
-    [],
-    ['#activate-the-copy-in-its-current-location'],
-  ]);
+  const { linked, others } = casesIn(ACTIVATE, `${LCR}#activate-the-copy-in-its-current-location`);
+  expect(linked).toContain('-ReplaceLocations');
+  expect(others).not.toBe('');
+  expect(others).not.toContain('-ReplaceLocations');
 });
 
 test('each measured time has its versions and runs beside the chart, and agrees with them', () => {
-  const method = pageAt('products').querySelector('.detection-chart .measurement-method')?.text;
+  const method = pageAt('products/').querySelector('.detection-chart .measurement-method')?.text;
   const rows = detectionChartRows(readProductComparison().products).filter(
     (row) => row.writesResume,
   );
@@ -55,22 +62,28 @@ test('each measured time has its versions and runs beside the chart, and agrees 
 
 // "Recover a failover cluster without quorum": starting a node or the witness is always preferable.
 test('a reader in an outage is sent to the start-up order before forced quorum', () => {
-  const links = pageAt('articles/starting-again')
-    .querySelectorAll('.prose p a')
-    .map((link) => link.getAttribute('href'));
-  const first = links.find((href) => /^#(?:start-up-order|forcing-quorum)/.test(href ?? ''));
-  expect(first).toBe('#start-up-order-after-a-power-failure');
+  const sections = [START_UP, 'articles/starting-again/#forcing-quorum'];
+  const targets = pageAt('articles/starting-again/')
+    .querySelectorAll('.prose a')
+    .filter((link) => link.closest('p, li') && !link.closest('nav'))
+    .flatMap((link) => sections.filter((section) => leadsTo(link, section)));
+  expect(targets[0]).toBe(START_UP);
 });
 
 // Redis, "Replication": replicas copy the empty data set of a master that restarts without persistence.
 test('the start-up order warns about a Redis master that has no persistence', () => {
-  const link = '.prose ol a[href$="#when-the-master-restarts-with-no-data"]';
-  expect(pageAt('articles/starting-again').querySelector(link)).not.toBeNull();
+  const warning =
+    'articles/recovering-etcd-patroni-and-redis-sentinel/#when-the-master-restarts-with-no-data';
+  expect(findInSection(START_UP, 'a').filter((link) => leadsTo(link, warning))).not.toEqual([]);
 });
 
 // TechNet bb676465
-test('the SCR article gives the command that enables SCR with a replay lag', () => {
-  const page = pageAt('articles/standby-continuous-replication');
-  expect(page.text).toMatch(/Enable-StorageGroupCopy.*-StandbyMachine.*-ReplayLagTime/);
-  expect(page.querySelector('.prose ol a[href="#enable-scr"]')).not.toBeNull();
+test('the return to the main site links to the command that enables SCR with a replay lag', () => {
+  const scr = 'articles/standby-continuous-replication/';
+  const enable = `${scr}#enable-scr`;
+  expect(findInSection(enable, 'pre').map(({ text }) => text)).toContainEqual(
+    expect.stringMatching(/Enable-StorageGroupCopy.*-StandbyMachine.*-ReplayLagTime/),
+  );
+  const links = findInSection(`${scr}#return-to-the-main-site`, 'a');
+  expect(links.filter((link) => leadsTo(link, enable))).not.toEqual([]);
 });

@@ -1,12 +1,8 @@
 /** @module-tag content */
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseHtmlPage } from '#hosting';
+import { pageAt } from '../support/built-pages.ts';
 
-test('the caption of the first diagram introduces the quorum disk', () => {
-  const page = parseHtmlPage(readFileSync('dist/articles/single-copy-clusters/index.html', 'utf8'));
-  const textOf = (selector: string): string | undefined =>
-    page.querySelector('figure')?.querySelector(selector)?.text.replaceAll(/\s+/g, ' ');
-  expect(textOf('.cluster-diagram')).toContain('Quorum');
-  expect(textOf('figcaption')).toMatch(/quorum disk/i);
+test('the SCC article defines the quorum disk, which its diagrams label', () => {
+  const page = pageAt('articles/single-copy-clusters/');
+  expect(page.querySelector('.prose .term[href$="glossary/#quorum-disk"]')).not.toBeNull();
 });

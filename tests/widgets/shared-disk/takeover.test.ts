@@ -31,7 +31,7 @@ test('in CCR, two votes stop both nodes, and three leave one running', () => {
   ]);
 });
 
-test('the figure agrees with the arbitration sequence that follows it', { tags: 'content' }, () => {
+test('the figure agrees with the scenario of the arbitration sequence', { tags: 'content' }, () => {
   const inSequence = takeoverResultsOf((name) =>
     loadScenario(name === 'ccr' ? name : 'scc-arbitration'),
   );
