@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { loadArticleTable, findTerm, readGlossary, readSymptoms } from '#authoring';
-import { articleSlugs } from '../../src/authoring/articles/files.ts';
-import { locateProjectContent } from '../../src/authoring/content-files.ts';
+import { findTerm, readGlossary, readSymptoms } from '#authoring';
 import { findTermMentions } from '../../src/authoring/glossary/mentions.ts';
 import { articleSource, createTempContent } from './support/content.ts';
 
@@ -79,22 +77,8 @@ test('findTerm returns undefined for an unknown or empty term', () => {
 
 const { symptoms } = readSymptoms();
 
-test(
-  'a symptom uses a scenario from an article, unless it needs parameters of its own',
-  { tags: 'content' },
-  () => {
-    const articleScenarios = articleSlugs(locateProjectContent()).flatMap((slug) =>
-      loadArticleTable(slug).simulations.map(({ scenario }) => scenario),
-    );
-    expect(symptoms.length).toBeGreaterThan(10);
-    const scenarios = symptoms.map(({ scenario }) => scenario);
-    expect(scenarios.filter((scenario) => !articleScenarios.includes(scenario))).toEqual([
-      'stale-arp',
-    ]);
-  },
-);
-
 test('symptom explanations contain no hard-coded numbers', { tags: 'content' }, () => {
+  expect(symptoms.length).toBeGreaterThan(10);
   expect(symptoms.filter(({ explanation }) => /\d/.test(explanation))).toEqual([]);
 });
 

@@ -1,11 +1,10 @@
-/** Returns a page that opens the SCC article in an iframe, runs a script and posts its `results`. */
+/** Returns a page that opens a fixture article in an iframe, runs a script and posts its `results`. */
 const journeyPage = (
   width: number,
   height: number,
-  simulationId: string,
   script: string,
 ): string => `<!doctype html><meta charset="utf-8"><title>A journey</title>
-<iframe width="${width}" height="${height}" src="/articles/single-copy-clusters/"></iframe>
+<iframe width="${width}" height="${height}" src="/articles/quiz-steps-and-widget/"></iframe>
 <script type="module">
   const send = (where, body) => fetch(where, { method: 'POST', body });
   const frame = document.querySelector('iframe');
@@ -18,7 +17,7 @@ const journeyPage = (
     }
     throw new Error('timed out waiting for ' + what);
   };
-  const simulation = '[data-simulation="${simulationId}"]';
+  const simulation = '[data-simulation="scc-two-nodes"]';
   try {
     ${script}
     await send('/answer', JSON.stringify(results));
@@ -30,7 +29,6 @@ const journeyPage = (
 export const JOURNEY_PAGE_HTML = journeyPage(
   1280,
   800,
-  'scc-two-nodes',
   `
     const answer = await until('a quiz answer', () => find('.guess[data-do="power-off NODE1"]'));
     answer.click();
@@ -65,21 +63,17 @@ export const JOURNEY_PAGE_HTML = journeyPage(
         stacks.length > 0 && stacks.every((stack) => bottom(stack) < bottom(stack.closest('.server-box'))),
     };
 
-    for (const [article, id] of [
-      ['high-availability-fundamentals', 'one-server'],
-      ['local-continuous-replication', 'lcr'],
-    ]) {
-      frame.src = '/articles/' + article + '/';
+    for (const id of ['one-server', 'lcr']) {
+      frame.src = '/embed/' + id + '/';
       const player = '[data-simulation="' + id + '"]';
-      (await until(article, () => find(player + '[data-ready="true"] [data-start]'))).click();
-      await until('a failure in ' + article, () => find(player + '[data-service="down"]'));
+      (await until(id, () => find(player + '[data-ready="true"] [data-start]'))).click();
+      await until('a failure in ' + id, () => find(player + '[data-service="down"]'));
     }`,
 );
 
 export const PHONE_JOURNEY_PAGE_HTML = journeyPage(
   390,
   664,
-  'scc-failover',
   `
     const box = (selector) => find(selector).getBoundingClientRect();
     const read = (selector, top = 480) => frame.contentWindow.scrollBy(0, box(selector).top - top);

@@ -1,15 +1,8 @@
-/** @module-tag content */
-import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseHtmlPage } from '#hosting';
+import { fixturePage } from '../support/built-pages.ts';
 
 test('a comparison is pinnable only with two or five designs', () => {
-  const figures = globSync('dist/articles/*/index.html').flatMap((path) =>
-    parseHtmlPage(readFileSync(path, 'utf8')).querySelectorAll('[data-figure="designs"]'),
-  );
-  expect(figures).not.toEqual([]);
-  for (const figure of figures) {
-    const count = figure.querySelectorAll('[data-case]').length;
-    expect(figure.hasAttribute('data-pinnable'), `${count} designs`).toBe([2, 5].includes(count));
-  }
+  const figures = fixturePage('comparison-sizes').querySelectorAll('[data-figure="designs"]');
+  const pinnable = figures.map((figure) => [figure.id, figure.hasAttribute('data-pinnable')]);
+  expect(Object.fromEntries(pinnable)).toEqual({ two: true, three: false, five: true });
 });

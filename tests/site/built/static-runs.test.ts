@@ -2,14 +2,15 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseHtmlPage } from '#hosting';
+import { fixturePage } from '../support/built-pages.ts';
 import numberedAnchors from './numbered-anchors.json' with { type: 'json' };
 
 const pageAt = (path: string) => parseHtmlPage(readFileSync(path, 'utf8'));
 
 // Only a simulation's first static run has diagrams.
 test('a quiz that opens a simulation links to its first static run', () => {
-  const quizzes = globSync('dist/articles/*/index.html').flatMap((path) => {
-    const page = pageAt(path);
+  const articles = globSync('dist/articles/*/index.html').map(pageAt);
+  const quizzes = [fixturePage('quiz-steps-and-widget'), ...articles].flatMap((page) => {
     const links = page.querySelectorAll('a[data-do]');
     const bySimulation = Map.groupBy(links, (link) => link.getAttribute('data-figure-id'));
     return [...bySimulation].flatMap(([id, [first]]) =>

@@ -1,6 +1,7 @@
 // The text's readings come from a whole script, but the reader repairs with the main button.
 import { assert, expect, test } from 'vitest';
-import { cuesOf, loadArticleTable } from '#authoring';
+import { articleSlugs, cuesOf, loadArticleTable, locateProjectContent } from '#authoring';
+import { HOUR, MINUTE, SECOND } from '#model';
 import { runCostAt } from '#presentation';
 import { endingOf, type SimulationStore } from '#stores';
 import { createTestSimulation } from '../support/simulation.ts';
@@ -11,33 +12,44 @@ function playToEnding(simulation: SimulationStore) {
   return { ...runCostAt(view.narratedRun, view.cursor), ending: endingOf(view) };
 }
 
+const buttons = articleSlugs(locateProjectContent())
+  .map((slug) => loadArticleTable(slug))
+  .flatMap((table) =>
+    table.tags.flatMap((tag) => (tag.component === 'Do' ? cuesOf(tag, table) : [])),
+  );
+
 test.each([
-  ['high-availability-fundamentals', 'database-disk'],
-  ['high-availability-fundamentals', 'array-away'],
-  ['local-continuous-replication', 'database-disk-dies'],
-  ['local-continuous-replication', 'log-disk-dies'],
-  ['local-continuous-replication', 'four-hour-power-failure'],
-  ['standby-continuous-replication', 'lose-the-office'],
-])('in %s, %s waits for a repair that costs what the script does', (article, run) => {
-  const table = loadArticleTable(article);
-  const buttons = table.tags
-    .flatMap((tag) => cuesOf(tag, table))
-    .filter(({ kind, play }) => kind === 'action' && play?.script === run && play.until);
-  expect(buttons).not.toHaveLength(0);
-  for (const { scenario, play } of buttons) {
-    const simulation = createTestSimulation(scenario);
+  ['all-faults-one-server', 'database-disk', 5 * MINUTE],
+  ['all-faults-scc', 'array-away', 4 * HOUR - 1],
+  ['lcr', 'database-disk-dies', 5 * MINUTE],
+  ['lcr', 'log-disk-dies', 20 * SECOND],
+  ['lcr', 'four-hour-power-failure', 4 * HOUR - 1],
+  ['scr-site-lost', 'lose-the-office', HOUR - 1],
+  ['scr-slow-link', 'lose-the-office', HOUR - 1],
+])('in %s, %s waits for a repair that costs what the script does', (scenario, run, stop) => {
+  const simulation = createTestSimulation(scenario);
+  const playUntil = (until: number) => {
     simulation.playScriptedRun(run);
-    const { downtimeMs, lost } = playToEnding(simulation);
-    simulation.playScriptedRun(run);
-    simulation.limitEpisode({ until: play?.until });
-    let result = playToEnding(simulation);
-    expect(result.ending?.state).toBe('down');
+    simulation.limitEpisode({ until });
+    return playToEnding(simulation);
+  };
+  simulation.playScriptedRun(run);
+  const { downtimeMs, lost } = playToEnding(simulation);
+  expect(playUntil(stop).ending?.state).toBe('down');
+
+  // An article may also stop this run at other times during the outage.
+  const articleStops = buttons
+    .filter((button) => button.scenario === scenario && button.play?.script === run)
+    .flatMap(({ play }) => play?.until ?? [])
+    .filter((until) => playUntil(until).ending?.state === 'down');
+  for (const until of new Set([stop, ...articleStops])) {
+    let result = playUntil(until);
     while (result.ending?.state === 'down') {
       assert(result.ending.next?.action);
       simulation.takeStep(result.ending.next);
       result = playToEnding(simulation);
     }
-    expect(result.downtimeMs / 1_000).toBeCloseTo(downtimeMs / 1_000, 0);
-    expect(result.lost).toEqual(lost);
+    expect(result.downtimeMs / 1_000, `until ${until} ms`).toBeCloseTo(downtimeMs / 1_000, 0);
+    expect(result.lost, `until ${until} ms`).toEqual(lost);
   }
 });
