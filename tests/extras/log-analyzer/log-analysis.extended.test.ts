@@ -11,6 +11,7 @@ import {
   parseLog,
   type LogEvidenceKey,
 } from '#log-analyzer';
+import { runCount } from '../../model/support/run-count.ts';
 import cases from './log-cases-2.json' with { type: 'json' };
 import { analyze } from './support/analyze.ts';
 
@@ -196,10 +197,12 @@ test('answering the follow-up question updates the evidence for the top cause', 
   expect(rankedAfterNo[0]?.missing).not.toContain(askedEventId);
 });
 
-test('the last event in a 4 MB mix of cluster.log and ERRORLOG is found', () => {
+test('the last event in a long mix of cluster.log and ERRORLOG is found', () => {
   const line = '00000a2c.00001f48::2026/11/01-10:54:13.783 INFO  [RES] Physical Disk: 1135 bytes\n';
   const error = '2026-11-01 02:54:02.78 spid69s     Error: 35206, Severity: 16, State: 1.\n';
-  const text = `${line.repeat(25_000)}${error.repeat(25_000)}WARN  [QUORUM] Node 1: Lost quorum (1)`;
+  // 4 MB in the deep suite, and otherwise 1 MB.
+  const count = runCount(25_000, 6_000);
+  const text = `${line.repeat(count)}${error.repeat(count)}WARN  [QUORUM] Node 1: Lost quorum (1)`;
   expect(analyze(text).eventIds).toContain('1177');
 });
 

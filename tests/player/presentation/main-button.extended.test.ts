@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, test } from 'vitest';
 import { formatAction } from '#model';
 import { everyAction } from '../../model/support/random-runs.ts';
-import { runCount } from '../../model/support/run-count.ts';
+import { runCount, sampleOf } from '../../model/support/run-count.ts';
 import { ALL_DESIGNS, restOf } from './support/designs.ts';
 import {
   CORE_SCENARIOS,
@@ -14,18 +14,21 @@ import { act, startOf } from './support/playthrough.ts';
 
 describe.each(CORE_SCENARIOS)('in %s, the main button keeps its promises and repairs', (id) => {
   const rest = startOf(id);
+  const menu = menuActionsAt(rest.run.execution, rest.at);
 
-  test.each(menuActionsAt(rest.run.execution, rest.at))('$action', ({ action }) => {
+  test.each(menu)('$action', ({ action }) => {
     expectWayBackToHealth(act(rest, action));
   });
 
-  test('every action that a script can perform', () => {
-    for (const action of everyAction(rest.run.plan))
-      expectWayBackToHealth(act(rest, formatAction(action)));
+  test('the actions that only a script can perform', () => {
+    const actions = everyAction(rest.run.plan)
+      .map((action) => formatAction(action))
+      .filter((text) => !menu.some(({ action }) => action === text));
+    for (const action of sampleOf(actions, 3)) expectWayBackToHealth(act(rest, action));
   });
 
-  test('many random runs of two or three actions', async () => {
-    await expectRandomRunsToRecover(rest, runCount(750));
+  test('random runs of two or three actions', async () => {
+    await expectRandomRunsToRecover(rest, runCount(750, 15));
   });
 });
 
@@ -39,7 +42,7 @@ test.each(OTHER_DESIGNS)(
     const seed = OTHER_DESIGNS.indexOf(id);
     const sample = process.env['DEEP']
       ? menu
-      : await fc.sample(fc.noBias(fc.constantFrom(...menu)), { numRuns: 2, seed });
+      : await fc.sample(fc.noBias(fc.constantFrom(...menu)), { numRuns: 1, seed });
     for (const { action } of sample) expectWayBackToHealth(act(rest, action));
   },
 );

@@ -1,4 +1,4 @@
-// Plays every ordered pair of failure tiles and some longer sequences, and follows the main button
+// Plays pairs of failure tiles and some longer sequences, and follows the main button
 // until everything is repaired. The expected faults come from the presses and the model's state.
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -13,6 +13,7 @@ import {
   type Situation,
 } from '../../../src/player/presentation/recovery/trial.ts';
 import { ADMIN_RESPONSE_MS } from '../../../src/player/presentation/recovery/waits.ts';
+import { runCount, sampleOf } from '../../model/support/run-count.ts';
 import { diagnosisOf } from './support/diagnosis.ts';
 import { brokenPartsAt } from './support/ending-properties.ts';
 import { followButton, press, startOf, take, type Stop } from './support/playthrough.ts';
@@ -138,12 +139,14 @@ describe.each(['scc-two-nodes', 'lcr', 'ccr', 'scr', 'dag'])('%s', (scenario) =>
   const rest = startOf(scenario);
   const tiles = mainFailuresOf(rest.run.plan);
 
-  test.each(tiles.map(({ action }) => action))('%s, and then each other tile', (first) => {
+  test.each(tiles.map(({ action }) => action))('%s, and then another tile', (first) => {
     const single = press(rest, first);
     const others = tiles.filter(({ action }) => action !== first);
     const seconds = remainingActionsOf(others, single.run, single.at).filter(Boolean);
     expect(seconds).not.toEqual([]);
-    for (const second of seconds) {
+    // The offset gives neighbouring tiles different partners.
+    const position = tiles.findIndex(({ action }) => action === first);
+    for (const second of sampleOf(seconds, 2, position)) {
       const stops = followButton(press(single, second));
       for (const [index, stop] of stops.entries()) {
         const log = `${second}, step ${index}`;
@@ -182,7 +185,7 @@ describe.each(['scc-two-nodes', 'lcr', 'ccr', 'scr', 'dag'])('%s', (scenario) =>
       }
       expect(stops.slice(-1).flatMap(brokenPartsAt)).toEqual([]);
     });
-    await fc.assert(property, { numRuns: 12, endOnFailure: true });
+    await fc.assert(property, { numRuns: runCount(12, 4), endOnFailure: true });
   });
 });
 

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { reviewSteps } from '#widgets/exercise/index.ts';
 import { load } from './support/load.ts';
 
+const MAX_CHOICES = process.env['DEEP'] ? 3 : 2;
+
 function sequencesOf(ids: readonly string[], maxLength: number): string[][] {
   if (maxLength === 0) return [[]];
   const shorter = sequencesOf(ids, maxLength - 1);
@@ -16,11 +18,11 @@ test.each([
   ['dead-database-disk', /activate/],
   ['accept-the-loss', /power/],
 ])(
-  '%s: up to three choices pass only if they match %s, and every miss is explained',
+  '%s: a sequence of choices passes only if it matches %s, and every miss is explained',
   (name, remedy) => {
     const exercise = load(name);
     const ids = exercise.choices.map(({ id }) => id);
-    for (const steps of sequencesOf(ids, 3)) {
+    for (const steps of sequencesOf(ids, MAX_CHOICES)) {
       const { missedTargets, missReasons, choices, diagnosis } = reviewSteps(exercise, steps);
       const attempt = steps.join();
       expect(missedTargets.length > 0 || remedy.test(attempt), attempt).toBe(true);
@@ -34,5 +36,4 @@ test.each([
     );
     expect(unexplained).toEqual([]);
   },
-  300_000,
 );

@@ -12,6 +12,7 @@ import {
   type SiteLocation,
   type QuorumState,
 } from '#widgets/quorum-votes/index.ts';
+import { runCount } from '../../model/support/run-count.ts';
 
 /** Each site has an internal network and one network to each other site. */
 const NETWORKS: Readonly<Record<SiteLocation, readonly string[]>> = {
@@ -198,7 +199,7 @@ test.each(
   '$product matches the full simulator after random failures and restarts: $servers nodes, witness $witness',
   ({ servers, witness, product }) => {
     const design = evenlySplitDesign(servers, witness, product);
-    for (let seed = 1; seed <= 16; seed += 1) {
+    for (let seed = 1; seed <= runCount(16, 8); seed += 1) {
       const actions = randomActions(design, 3 + (seed % 8), seed);
       expect(onlineNodesInSimulator(design, actions), JSON.stringify(actions)).toEqual(
         onlineNodesByQuorum(design, actions),
