@@ -35,6 +35,8 @@ async function serveFiles(page: Page, site: string): Promise<void> {
 
 /** Runs in the browser. True if no visible part of the page is waiting for a script. */
 function isReady(): boolean {
+  // Printing does not hydrate an island.
+  if (matchMedia('print').matches) return true;
   const waiting = document.querySelectorAll('[data-ready=false], [aria-busy=true], progress');
   return [...waiting].every((element) => {
     const { top, bottom } = element.getBoundingClientRect();
