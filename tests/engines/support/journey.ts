@@ -63,8 +63,11 @@ export const JOURNEY_PAGE_HTML = journeyPage(
         stacks.length > 0 && stacks.every((stack) => bottom(stack) < bottom(stack.closest('.server-box'))),
     };
 
-    for (const id of ['one-server', 'lcr']) {
-      frame.src = '/embed/' + id + '/';
+    for (const [article, id] of [
+      ['standalone-server', 'one-server'],
+      ['server-with-copy', 'lcr'],
+    ]) {
+      frame.src = '/articles/' + article + '/';
       const player = '[data-simulation="' + id + '"]';
       (await until(id, () => find(player + '[data-ready="true"] [data-start]'))).click();
       await until('a failure in ' + id, () => find(player + '[data-service="down"]'));
@@ -98,7 +101,8 @@ export const PHONE_JOURNEY_PAGE_HTML = journeyPage(
     await until('a caption', () => find(simulation + ' .pinned-caption'));
     results.actionOpensSheet = find('[data-full-screen]') !== null;
 
-    read('[data-figure-id="takeover"][data-do*="quorum-disk"]');
+    // As with a step, the picture must cover the paragraph before this one.
+    read('[data-figure-id="takeover"][data-do*="quorum-disk"]', 370);
     await until('the last rule', () => find('#takeover [data-setting="quorum-disk"]'));
     results.widgetFits = box('#takeover .case-verdict').bottom <= box('#takeover .segments').top;`,
 );
