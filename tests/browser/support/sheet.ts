@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { nextFrame } from './scrolling.ts';
 import { expect } from './test.ts';
 
 export const sheetOf = (page: Page): Locator => page.locator('[data-full-screen]');
@@ -22,7 +23,7 @@ export async function leaveSheet(page: Page): Promise<void> {
   if ((await sheetOf(page).count()) === 0) return;
   await page.goBack();
   await expect(sheetOf(page)).toHaveCount(0);
-  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await nextFrame(page);
 }
 
 export async function expectBackAt(control: Locator, top: number): Promise<void> {
@@ -31,6 +32,8 @@ export async function expectBackAt(control: Locator, top: number): Promise<void>
   await expect
     .poll(async () => Math.abs(((await control.boundingBox())?.y ?? 0) - top))
     .toBeLessThan(1.5);
+  // Closing restores the position again in the next frame, which would undo the test's next scroll.
+  await nextFrame(control.page());
 }
 
 /** Expects a control to be covered by neither the site's header nor the open figure. */
