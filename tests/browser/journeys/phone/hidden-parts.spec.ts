@@ -1,13 +1,13 @@
+// A diagram that is too high for its sheet scrolls to the part that matters.
+import { fixture } from '../../support/fixtures.ts';
 import { PlayerDriver } from '../../support/player.ts';
 import { openPlayground } from '../../support/playground.ts';
 import { waitUntilStill } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
-import { SMALL_PHONE } from '../../support/windows.ts';
+import { PINNED_PHONE, SMALL_PHONE } from '../../support/windows.ts';
 
-test('In a diagram that scrolls, the server that took over is in view at the ending @phone', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 664 });
+test('The server that took over is in view at the ending @phone', async ({ page }) => {
+  await page.setViewportSize(PINNED_PHONE);
   const player = await openPlayground(page, 'playground/#cluster=fci-4-4-third');
   await page.locator('[data-fault=site]').getByRole('link').first().press('Enter');
   await player.button(/^Skip to/).press('Enter');
@@ -20,43 +20,28 @@ test('In a diagram that scrolls, the server that took over is in view at the end
 test.describe('On a small phone', () => {
   test.use({ viewport: SMALL_PHONE, reducedMotion: 'reduce' });
 
-  test('a diagram that scrolls shows the disk that has failed @phone', async ({ page }) => {
-    await page.goto('articles/local-continuous-replication/');
-    const player = new PlayerDriver(page, 'lcr-disks');
-    await player.actionLink('fail E').press('Enter');
-    await player.expectEnding();
-    await expect(player.part('E')).toBeInViewport({ ratio: 0.99 });
-  });
+  for (const [slug, id, action, parts] of [
+    ['manual-recovery', 'lcr', 'fail E', ['[data-part="E"]']],
+    ['built-up-replication', 'lcr', 'suspend-copy SG1', ['.log-pile', '[data-term="copy queue"]']],
+    ['several-figures', 'scc-storage', 'fail array', ['[data-part="E"]']],
+  ] as const)
+    test(`the result of "${action}" is in view @phone`, async ({ page }) => {
+      await page.goto(fixture(slug));
+      const player = new PlayerDriver(page, id);
+      await player.inlineAction(action).press('Enter');
+      await player.expectEnding();
+      // The panel is fitted again in the next frames.
+      await waitUntilStill(page);
+      for (const part of parts)
+        await expect(player.root.locator(part).first()).toBeInViewport({ ratio: 0.99 });
+      if (id === 'scc-storage') await expect(player.root.locator('.hidden-parts')).toBeEmpty();
+    });
 
-  test('a diagram that scrolls shows the queue of a suspended copy @phone', async ({ page }) => {
-    await page.goto('articles/local-continuous-replication/');
-    const player = new PlayerDriver(page, 'lcr');
-    await player.actionLink('suspend-copy SG1').first().press('Enter');
-    await player.expectEnding();
-    // The panel is fitted again in the next frames.
-    await waitUntilStill(page);
-    for (const part of ['.log-pile', '[data-term="copy queue"]'])
-      await expect(player.diagram.locator(part)).toBeInViewport({ ratio: 0.99 });
-  });
-
-  test('a diagram that scrolls shows the disks of an array that has failed @phone', async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: 375, height: 553 });
-    await page.goto('articles/single-copy-clusters/');
-    const link = page.locator('.do[data-do="fail array"]').first();
-    const player = new PlayerDriver(page, (await link.getAttribute('data-figure-id')) ?? '');
-    await link.press('Enter');
-    await player.expectEnding();
-    await expect(player.part('E')).toBeInViewport({ ratio: 0.99 });
-    await expect(player.root.locator('.hidden-parts')).toBeEmpty();
-  });
-
-  test('a diagram that scrolls says that its disks are out of view @phone', async ({ page }) => {
+  test('a diagram says that its disks are out of view @phone', async ({ page }) => {
     await page.setViewportSize({ ...SMALL_PHONE, height: 500 });
-    await page.goto('articles/single-copy-clusters/');
+    await page.goto(fixture('several-figures'));
     const player = new PlayerDriver(page, 'two-of-each');
-    await page.locator('.do[data-figure-id="two-of-each"]').first().press('Enter');
+    await player.inlineAction('cut switch-1').press('Enter');
     await player.expectEnding();
     await expect(player.root.locator('.hidden-parts')).toContainText('disks');
   });

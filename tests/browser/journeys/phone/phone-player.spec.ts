@@ -1,6 +1,8 @@
 import { advanceClock, installClock } from '../../support/clock.ts';
 import { holdScripts } from '../../support/delay-scripts.ts';
-import { ARTICLE_PATH, openPlayer, PlayerDriver } from '../../support/player.ts';
+import { fixture } from '../../support/fixtures.ts';
+import { openPlayerWithClockPaused, PlayerDriver } from '../../support/player.ts';
+import { openQuizArticle } from '../../support/reading.ts';
 import { waitUntilStill } from '../../support/scrolling.ts';
 import {
   backButtonOf,
@@ -17,7 +19,9 @@ import { NARROW_PHONE, LANDSCAPE_TABLET, LOW_PHONE, SMALL_PHONE } from '../../su
 /** The opening player does not fit this window, so it plays in a sheet. */
 const LOW_WINDOW = { ...SMALL_PHONE, height: 540 };
 
+const ARTICLE = fixture('opening-quiz');
 const POWER_OFF_NODE1 = 'power-off NODE1';
+const SHARED_RUN = '#run=scc-two-nodes@2;at=61000;do=60201:power-off+NODE1';
 
 test.use({ viewport: LOW_PHONE });
 
@@ -25,7 +29,7 @@ test('An action opens its player over the article, and Back returns to the actio
   page,
 }) => {
   await installClock(page);
-  const player = await openPlayer(page);
+  const player = await openQuizArticle(page);
   const play = distantActionOf(page);
   const top = await centre(play);
   await play.tap();
@@ -43,7 +47,7 @@ test('An action opens its player over the article, and Back returns to the actio
 test('Dragging the handle or the status band down closes the sheet, as Back does @phone', async ({
   page,
 }) => {
-  const player = await openPlayer(page);
+  const player = await openQuizArticle(page);
   const play = distantActionOf(page);
   const session = await page.context().newCDPSession(page);
   const drag = async (fromTop: number, distance: number): Promise<void> => {
@@ -66,14 +70,12 @@ test('Dragging the handle or the status band down closes the sheet, as Back does
       await expectBackAt(play, top);
       await expect(player.root).toHaveCSS('translate', 'none');
       expect(await page.evaluate(() => history.state?.sheetUrl)).toBeUndefined();
-      // Closing restores the position again on the next frame, which would undo the next scroll.
-      await page.evaluate(() => new Promise(requestAnimationFrame));
     });
 });
 
 test('Escape closes a panel and then the player, which pauses @phone', async ({ page }) => {
   await page.setViewportSize(LOW_WINDOW);
-  const player = await openPlayer(page);
+  const player = await openQuizArticle(page);
   await page.locator('.guess').first().press('Enter');
   const watch = page.locator('.quiz-run');
   await expect(watch).toBeInViewport({ ratio: 0.99 });
@@ -100,7 +102,7 @@ test('In a low window, a diagram part opens the player with its actions, and rot
   page,
 }) => {
   await page.setViewportSize(LOW_WINDOW);
-  const player = await openPlayer(page);
+  const player = await openQuizArticle(page);
   await player.part('NODE2').tap();
   await expect(player.partMenu).toHaveAccessibleName('NODE2');
   await player.part('NODE1').press('Enter');
@@ -118,10 +120,10 @@ test('A double tap before hydration opens the player at once and performs one ac
   page,
 }) => {
   const release = await holdScripts(page);
-  await page.goto(ARTICLE_PATH, { waitUntil: 'commit' });
-  const player = new PlayerDriver(page);
+  await page.goto(ARTICLE, { waitUntil: 'commit' });
+  const player = new PlayerDriver(page, 'scc-two-nodes');
   const link = distantActionOf(page);
-  await expect(page.locator('.sources details:not([open])')).toBeAttached();
+  await expect(page.getByRole('contentinfo')).toBeAttached();
   const top = await centre(link);
   const { x = 0 } = (await link.boundingBox()) ?? {};
   for (let tap = 0; tap < 2; tap += 1) await page.touchscreen.tap(x + 20, top + 10);
@@ -137,25 +139,23 @@ test('In a low window, a share link opens the player without a history entry, an
   page,
 }) => {
   await page.setViewportSize(SMALL_PHONE);
-  await page.goto(ARTICLE_PATH);
+  await page.goto(ARTICLE);
   const entries = await page.evaluate(() => history.length);
-  await page.evaluate(() =>
-    location.replace('#run=scc-two-nodes@2;at=61000;do=60201:power-off+NODE1'),
-  );
+  await page.evaluate((fragment) => location.replace(fragment), SHARED_RUN);
   await page.reload();
-  const player = new PlayerDriver(page);
+  const player = new PlayerDriver(page, 'scc-two-nodes');
   await player.expectState({ service: 'down', instant: 61_000 });
   await expect(sheetOf(page)).toHaveCount(1);
   expect(await page.evaluate(() => history.length)).toBe(entries);
   const title = await player.root.evaluate((root) => getComputedStyle(root, '::before').content);
   for (const name of (await page.title()).split(' · ')) expect(title).toContain(name);
   await backButtonOf(page).tap();
-  await expect(page).toHaveURL(ARTICLE_PATH);
+  await expect(page).toHaveURL(ARTICLE);
   await expect(player.diagram).toBeInViewport({ ratio: 0.99 });
 });
 
 test('With 200% text, the player scrolls below its pinned buttons @phone', async ({ page }) => {
-  const player = await openPlayer(page);
+  const player = await openQuizArticle(page);
   await setTextSize(page, '200%');
   await player.inlineAction(POWER_OFF_NODE1).tap();
   await player.button('More').scrollIntoViewIfNeeded();
@@ -170,8 +170,8 @@ test('A concept figure opens below its sentence, and a tap on the text closes it
   page,
 }) => {
   await page.setViewportSize(NARROW_PHONE);
-  await page.goto('articles/high-availability-fundamentals/');
-  const link = page.locator('.do[data-figure-id="uptime-strip"]').first();
+  await page.goto(fixture('adjusted-figures'));
+  const link = page.locator('.do[data-figure-id="uptime-strip"]').last();
   const top = await centre(link);
   await link.tap();
   await expect(sheetOf(page)).toHaveAttribute('data-ready', 'true');
@@ -184,7 +184,7 @@ test('An action link and a share link open a player that has no box in the page 
   page,
 }) => {
   await page.setViewportSize(LANDSCAPE_TABLET);
-  const player = await openPlayer(page);
+  const player = await openQuizArticle(page);
   await page.evaluate(() => {
     const styles = new CSSStyleSheet();
     styles.replaceSync('[data-simulation]:not([data-full-screen]) { display: none }');
@@ -193,17 +193,13 @@ test('An action link and a share link open a player that has no box in the page 
   await player.inlineAction(POWER_OFF_NODE1).press('Enter');
   await backButtonOf(page).press('Enter');
   await expect(player.root).toBeHidden();
-  await page.evaluate(() =>
-    location.replace('#run=scc-two-nodes@2;at=61000;do=60201:power-off+NODE1'),
-  );
+  await page.evaluate((fragment) => location.replace(fragment), SHARED_RUN);
   await expect(player.diagram).toBeInViewport({ ratio: 0.99 });
 });
 
 test('A short sheet shows the whole diagram while its run plays @phone', async ({ page }) => {
   await page.setViewportSize(SMALL_PHONE);
-  await installClock(page);
-  const player = await openPlayer(page);
-  await page.clock.pauseAt(Date.now() + 60_000);
+  const player = await openPlayerWithClockPaused(page, openQuizArticle);
   await player.inlineAction(POWER_OFF_NODE1).press('Enter');
   await advanceClock(page, 7_000);
   await player.expectState({ owner: 'NODE2', playing: true });

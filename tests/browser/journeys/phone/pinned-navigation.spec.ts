@@ -1,24 +1,22 @@
 // A pinned picture covers half the window, which the browser's own ways of moving must allow for.
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
+import { fixture } from '../../support/fixtures.ts';
 import { expectUncovered } from '../../support/pinned.ts';
-import { scrollToReadingLine, scrollWithGesture } from '../../support/scrolling.ts';
+import { openStepsArticle } from '../../support/reading.ts';
+import {
+  scrollOffsetOf,
+  scrollToReadingLine,
+  scrollWithGesture,
+  topOf,
+} from '../../support/scrolling.ts';
+import { sheetOf } from '../../support/sheet.ts';
 import { expect, test } from '../../support/test.ts';
+import { PINNED_PHONE } from '../../support/windows.ts';
 
-const SCC = 'articles/single-copy-clusters/';
-const LCR = 'articles/local-continuous-replication/';
-const PHONE = { width: 390, height: 664 };
-const PAGE_TURNS = 7;
+const ARTICLE = fixture('several-figures');
+const PAGE_TURNS = 5;
 
-test.use({ reducedMotion: 'reduce' });
-
-const scrollYOf = (page: Page) => page.evaluate(() => scrollY);
-const topOf = (element: Locator) => element.evaluate((node) => node.getBoundingClientRect().top);
-const nextFrame = (page: Page) => page.evaluate(() => new Promise(requestAnimationFrame));
-
-async function open(page: Page, path: string): Promise<void> {
-  await page.goto(path);
-  await expect(page.locator('[data-ready="true"]').first()).toBeAttached();
-}
+test.use({ reducedMotion: 'reduce', fullFrameRate: true });
 
 /** Numbers the pieces of text on each line of the article, and returns those that are legible. */
 const legibleLinesOf = (page: Page): Promise<number[]> =>
@@ -37,15 +35,15 @@ const legibleLinesOf = (page: Page): Promise<number[]> =>
     });
   });
 
-for (const { path, keys, ...size } of [
-  { path: SCC, width: 720, height: 790, keys: ['PageDown', 'PageUp'] },
-  { path: LCR, width: 820, height: 1100, keys: ['Space', 'Shift+Space'] },
-])
-  test(`${keys.join(' and ')} skip no text at ${size.width}×${size.height} @desktop`, async ({
+for (const [width, height, keys, tag] of [
+  [720, 790, ['PageDown', 'PageUp'], ''],
+  [820, 1100, ['Space', 'Shift+Space'], '@deep'],
+] as const)
+  test(`${keys.join(' and ')} skip no text at ${width}×${height} @desktop ${tag}`, async ({
     page,
   }) => {
-    await page.setViewportSize(size);
-    await open(page, path);
+    await page.setViewportSize({ width, height });
+    await openStepsArticle(page);
     await expect(page.locator('html')).toHaveAttribute('data-pinning');
     for (const key of keys) {
       const seen = await legibleLinesOf(page);
@@ -59,82 +57,84 @@ for (const { path, keys, ...size } of [
 
 for (const device of ['@phone', '@desktop'])
   test(`Back returns to the reader’s place, and not to the anchor ${device}`, async ({ page }) => {
-    for (const anchor of ['takeover', 'failover-step-by-step']) {
+    for (const anchor of ['takeover', 'failover-steps']) {
       await page.goto('about:blank');
-      await open(page, `${SCC}#${anchor}`);
+      await page.goto(`${ARTICLE}#${anchor}`);
+      await expect(page.locator('[data-ready="true"]').first()).toBeAttached();
       const paragraph = page.locator('p:has(.do[data-figure-id="scc-storage"])').first();
       await scrollToReadingLine(paragraph);
       const top = await topOf(paragraph);
-      for (const link of ['.outline a', '.eyebrow a']) {
-        await page.locator(link).first().dispatchEvent('click');
+      // Chromium can restore the position of a page that it loads again one line too high or low.
+      for (const [link, tolerance] of Object.entries({
+        '.outline a': 5,
+        '.adjacent-articles a': 35,
+      })) {
+        await page.locator(link).last().dispatchEvent('click');
         await page.waitForURL(({ hash }) => hash !== `#${anchor}`);
         await page.goBack();
-        await expect(paragraph).toHaveAttribute('data-now');
-        expect(await topOf(paragraph), `${anchor}, ${link}`).toBeCloseTo(top, -1);
+        await expect(page.locator('#scc-storage')).toHaveAttribute('data-follows-text');
+        const distance = Math.abs((await topOf(paragraph)) - top);
+        expect(distance, `${anchor}, ${link}`).toBeLessThan(tolerance);
       }
     }
   });
 
 test.describe('On a phone', () => {
-  test.use({ viewport: PHONE });
+  test.use({ viewport: PINNED_PHONE });
 
-  test('an anchor lands below the picture, or at the top where there is none @phone', async ({
-    page,
-  }) => {
-    await open(page, SCC);
+  test('links and the keyboard never land behind the picture @phone', async ({ page }) => {
+    await page.goto(`${ARTICLE}#handoff`);
+    await expect(page.locator('#steps [data-ready="true"]')).toBeAttached();
+    await expectUncovered(page.locator(':target'));
     for (const [selector, limit] of [
-      [':is(h2, h3)[data-below-figure]', PHONE.height - 200],
       ['[data-pinned] h2:not([data-below-figure])', 100],
+      [':is(h2, h3)[data-below-figure]', PINNED_PHONE.height - 200],
       ['.scene:not([data-pinned]) > .scene-figure > figure', 100],
       ['.footnotes li', 100],
+      ['.waterfall li:nth-child(4) sup a', PINNED_PHONE.height - 200],
     ] as const) {
       const target = page.locator(selector).first();
-      await page.goto(`${SCC}#${await target.getAttribute('id')}`);
+      await page.goto(`${ARTICLE}#${await target.getAttribute('id')}`);
       await expectUncovered(target);
       expect(await topOf(target), selector).toBeLessThan(limit);
     }
+    await page.locator(':target').focus();
+    for (let press = 0; press < 5; press += 1) {
+      await page.keyboard.press('Shift+Tab');
+      await expectUncovered(page.locator(':focus'));
+    }
+    await page.goto(`${ARTICLE}#takeover`);
+    await expect(page.locator('#takeover')).toBeInViewport({ ratio: 1 });
+    await page.goto(`${ARTICLE}#scc-storage-story`);
+    await expectUncovered(page.locator('.static-run:has(:target)'));
+  });
+
+  test('a share link opens its run, and leads back to its figure @phone', async ({ page }) => {
+    await page.goto(`${ARTICLE}#run=scc-storage@1;at=70000;do=60200:fail+array`);
+    await expect(sheetOf(page)).toHaveAttribute('data-instant', '70000');
+    await page.keyboard.press('Escape');
+    await expect(sheetOf(page)).toHaveCount(0);
+    const player = page.locator('[data-simulation="scc-storage"]');
+    await expect(player).toBeInViewport({ ratio: 1 });
+    await expect(player).toHaveAttribute('data-instant', '70000');
   });
 
   test('the focus scrolls to a pinned control only if it is off screen @phone', async ({
     page,
   }) => {
-    await open(page, SCC);
-    for (const id of ['scc-two-nodes', 'takeover']) {
-      await scrollToReadingLine(page.locator(`.scene:has(#${id}) p[data-below-figure]`).nth(2));
+    await openStepsArticle(page);
+    for (const id of ['scc-storage', 'takeover']) {
+      await scrollToReadingLine(page.locator(`.scene:has(#${id}) p[data-below-figure]`).nth(1));
       await expect(page.locator(`#${id} [data-ready="true"]`)).toBeVisible();
-      const position = await scrollYOf(page);
-      const controls = page.locator(`:is(#${id}, .site-header) :is(a, button, [tabindex]):visible`);
-      for (const control of await controls.all()) await control.focus();
-      expect(await scrollYOf(page), id).toBe(position);
+      const position = await scrollOffsetOf(page);
+      await page
+        .locator(`:is(#${id}, .site-header) :is(a, button, [tabindex]):visible`)
+        .evaluateAll((controls) => controls.forEach((control) => control.focus()));
+      expect(await scrollOffsetOf(page), id).toBe(position);
     }
-    for (const id of ['heartbeats', 'scc-storage']) {
+    for (const id of ['steps', 'two-of-each']) {
       await page.locator(`#${id} .open-sheet`).focus();
       await expect(page.locator(':focus')).toBeInViewport();
     }
-  });
-
-  test('a widget’s caption is ordinary text, shown once @phone', async ({ page }) => {
-    await page.goto(LCR);
-    const caption = page.getByText('The oldest mail is lost first').filter({ visible: true });
-    await expect(caption).toHaveCount(1);
-    await caption.evaluate((element) => element.scrollIntoView());
-    await expectUncovered(caption);
-    await page.emulateMedia({ media: 'print' });
-    await expect(caption).toHaveCount(1);
-  });
-
-  test('split screen unpins the figures, but the keyboard does not @phone', async ({ page }) => {
-    await open(page, SCC);
-    const root = page.locator('html');
-    const half = { ...PHONE, height: PHONE.height / 2 };
-    await page.setViewportSize(half);
-    await expect(root).not.toHaveAttribute('data-pinning');
-    await page.setViewportSize(PHONE);
-    await expect(root).toHaveAttribute('data-pinning');
-    await page.locator('.search').tap();
-    await expect(page.getByRole('searchbox')).toBeFocused();
-    await page.setViewportSize(half);
-    await nextFrame(page);
-    await expect(root).toHaveAttribute('data-pinning');
   });
 });

@@ -1,22 +1,15 @@
 // In a single column, a player whose diagram is on screen plays where it is.
 import type { Locator, Page } from '@playwright/test';
-import { advanceClock, installClock } from '../../support/clock.ts';
-import { IN_PLACE_SIMULATION_ID, PlayerDriver, openPlayer } from '../../support/player.ts';
+import { advanceClock } from '../../support/clock.ts';
+import { openPlayerWithClockPaused, type PlayerDriver } from '../../support/player.ts';
 import { playQuizRun } from '../../support/quiz.ts';
-import { scrollWithGesture } from '../../support/scrolling.ts';
+import { openArticle, openQuizArticle } from '../../support/reading.ts';
+import { scrollOffsetOf, scrollWithGesture } from '../../support/scrolling.ts';
 import { centre, sheetOf } from '../../support/sheet.ts';
 import { expect, test } from '../../support/test.ts';
 import { LANDSCAPE_TABLET, NARROW_PHONE } from '../../support/windows.ts';
 
-const OPENING_PLAYERS = {
-  'high-availability-fundamentals': 'one-server',
-  'local-continuous-replication': 'lcr',
-  'single-copy-clusters': 'scc-two-nodes',
-};
-
 test.use({ viewport: NARROW_PHONE });
-
-const scrollOffsetOf = (page: Page): Promise<number> => page.evaluate(() => scrollY);
 
 /** Expects a player to be in the page, wholly on screen, and not covered by the site's header. */
 async function expectInPlace({ page, root }: PlayerDriver): Promise<void> {
@@ -35,9 +28,8 @@ async function doubleTap(control: Locator): Promise<void> {
   const { x = 0, y = 0 } = (await control.boundingBox()) ?? {};
   const session = await control.page().context().newCDPSession(control.page());
   const start = Date.now() / 1000;
-  for (const [index, type] of (
-    ['touchStart', 'touchEnd', 'touchStart', 'touchEnd'] as const
-  ).entries())
+  const types = ['touchStart', 'touchEnd', 'touchStart', 'touchEnd'] as const;
+  for (const [index, type] of types.entries())
     await session.send('Input.dispatchTouchEvent', {
       type,
       timestamp: start + index * 0.06,
@@ -46,11 +38,7 @@ async function doubleTap(control: Locator): Promise<void> {
 }
 
 async function startOpeningQuiz(page: Page, slug: string, id: string): Promise<PlayerDriver> {
-  await installClock(page);
-  await page.goto(`articles/${slug}/`);
-  const player = new PlayerDriver(page, id);
-  await player.ready();
-  await page.clock.pauseAt(Date.now() + 60_000);
+  const player = await openPlayerWithClockPaused(page, () => openArticle(page, slug, id));
   const guess = page.locator('.guess').first();
   await guess.evaluate((element) => element.scrollIntoView({ block: 'nearest' }));
   await expect(guess).toBeInViewport();
@@ -65,36 +53,37 @@ async function startOpeningQuiz(page: Page, slug: string, id: string): Promise<P
   return player;
 }
 
-for (const [slug, id] of Object.entries(OPENING_PLAYERS))
-  test(`On a portrait tablet, a double tap on the opening quiz of ${slug} shows its verdict and its run @phone`, async ({
+for (const [slug, id, tag] of [
+  ['opening-quiz', 'scc-two-nodes', ''],
+  ['built-up-replication', 'lcr', '@deep'],
+] as const) {
+  test(`On a portrait tablet, a double tap on the quiz in ${slug} shows its verdict and its run @phone ${tag}`, async ({
     page,
   }) => {
-    await page.setViewportSize({ width: 820, height: 1180 });
+    await page.setViewportSize({ width: 768, height: 1024 });
     await startOpeningQuiz(page, slug, id);
-    await expect(page.locator('.quiz-result').first()).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('.quiz-result')).toBeInViewport({ ratio: 0.99 });
   });
 
-for (const [slug, id] of Object.entries(OPENING_PLAYERS))
-  for (const viewport of [NARROW_PHONE, LANDSCAPE_TABLET]) {
-    test(`At ${viewport.width}×${viewport.height}, the opening quiz of ${slug} plays its run in place @phone`, async ({
+  for (const viewport of [NARROW_PHONE, LANDSCAPE_TABLET])
+    test(`At ${viewport.width}×${viewport.height}, the quiz in ${slug} plays its run in place @phone ${tag}`, async ({
       page,
     }) => {
       await page.setViewportSize(viewport);
       const player = await startOpeningQuiz(page, slug, id);
-      await advanceClock(page, 20_000);
+      while ((await player.root.getAttribute('data-playing')) === 'true')
+        await page.clock.fastForward(500);
       await player.expectEnding();
       await expectInPlace(player);
       await expect(page.getByRole('banner')).toBeInViewport();
       await expect(page.locator('.predict > p').first()).toBeInViewport({ ratio: 0.25 });
     });
-  }
+}
 
 test('Pause leaves the page where it is, and Play brings the diagram back @phone', async ({
   page,
 }) => {
-  await installClock(page);
-  const player = await openPlayer(page);
-  await page.clock.pauseAt(Date.now() + 60_000);
+  const player = await openPlayerWithClockPaused(page, openQuizArticle);
   await playQuizRun(page.locator('.guess').first());
   await advanceClock(page, 1_000);
   await expectInPlace(player);
@@ -115,12 +104,12 @@ test('Pause leaves the page where it is, and Play brings the diagram back @phone
 });
 
 test.describe('With reduced motion', () => {
-  test.use({ contextOptions: { reducedMotion: 'reduce' } });
+  test.use({ reducedMotion: 'reduce' });
 
   test('a quiz’s run brings back a diagram that has scrolled away, and adds no history entry @phone', async ({
     page,
   }) => {
-    const player = await openPlayer(page);
+    const player = await openQuizArticle(page);
     const entries = await page.evaluate(() => history.length);
     const guess = page.locator('.guess').first();
     await guess.evaluate((element) => element.scrollIntoView());
@@ -135,7 +124,7 @@ test.describe('With reduced motion', () => {
     page,
   }) => {
     await page.setViewportSize({ width: 360, height: 580 });
-    const player = await openPlayer(page);
+    const player = await openQuizArticle(page);
     await playQuizRun(page.locator('.guess').first());
     await expectInPlace(player);
     await expect(page.getByRole('banner')).not.toBeInViewport();
@@ -146,7 +135,7 @@ test.describe('With reduced motion', () => {
   test('a menu opens without moving the page, and its action shows the whole player @phone', async ({
     page,
   }) => {
-    const player = await openPlayer(page);
+    const player = await openQuizArticle(page);
     await centre(player.button('Break something'));
     const offset = await scrollOffsetOf(page);
     await player.openActions();
@@ -160,8 +149,8 @@ test.describe('With reduced motion', () => {
     page,
   }) => {
     await page.setViewportSize(LANDSCAPE_TABLET);
-    const player = await openPlayer(page, IN_PLACE_SIMULATION_ID);
-    const link = page.locator(`.do[data-figure-id="${player.id}"]`).first();
+    const player = await openArticle(page, 'several-figures', 'two-of-each');
+    const link = player.inlineAction('cut switch-1');
     await centre(player.diagram);
     await link.dispatchEvent('click');
     await player.expectEnding();
