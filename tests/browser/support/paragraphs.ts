@@ -1,6 +1,5 @@
 // Finds an article's paragraphs by the IDs in their markup, so that rewording them breaks no test.
 import type { Locator, Page } from '@playwright/test';
-import { paragraphWithCue } from './cues.ts';
 
 const paragraphWith = (page: Page, selector: string): Locator =>
   page.locator(`.prose p:not(figure p):has(${selector})`);
@@ -8,12 +7,6 @@ const paragraphWith = (page: Page, selector: string): Locator =>
 /** The paragraph whose `<Do>` or `<Fault>` performs `action` in a simulation. */
 export function paragraphWithAction(page: Page, simulation: string, action: string): Locator {
   return paragraphWith(page, `[data-figure-id="${simulation}"][data-do="${action}"]`);
-}
-
-/** The first paragraph whose `<Show>` or `<Reading>` selects a run that ends with `action`. */
-export function paragraphWithState(page: Page, simulation: string, action: string): Locator {
-  const query = { kind: 'marker|reading', figure: `"${simulation}"`, state: ` ${action}"]` };
-  return paragraphWithCue(page, query).first();
 }
 
 /** The first paragraph that links to a glossary entry. */

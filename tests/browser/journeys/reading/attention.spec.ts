@@ -1,17 +1,15 @@
 import type { Locator } from '@playwright/test';
 import { expectAccessible } from '../../support/accessibility.ts';
-import { paragraphWithTerm } from '../../support/paragraphs.ts';
-import { PlayerDriver, openPlayer } from '../../support/player.ts';
+import { fixture } from '../../support/fixtures.ts';
+import { PlayerDriver } from '../../support/player.ts';
+import { openArticle } from '../../support/reading.ts';
 import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 import { pressTool } from '../../support/tools.ts';
 import { openSheetIfPinned } from '../../support/pinned.ts';
-import { cueOf } from '../../../support/cue-of.ts';
-import { cue, paragraphRevealing, paragraphWithCue } from '../../support/cues.ts';
+import { paragraphRevealing, paragraphWithCue } from '../../support/cues.ts';
 
-const LCR_PATH = 'articles/local-continuous-replication/';
-
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ reducedMotion: 'reduce', fullFrameRate: true });
 
 /** Counts the pieces of text that a reader can see in an element, apart from the numbers of logs. */
 const countLabels = (root: Locator): Promise<number> =>
@@ -31,9 +29,7 @@ const countLabels = (root: Locator): Promise<number> =>
 test('The LCR diagram is built up and focused as the text introduces its parts @desktop', async ({
   page,
 }) => {
-  await page.goto(LCR_PATH);
-  const player = page.locator('[data-simulation="lcr"][data-ready="true"]');
-  const diagram = player.locator('.cluster-diagram');
+  const { root: player, diagram } = await openArticle(page, 'built-up-replication', 'lcr');
   const copyQueue = diagram.locator('[data-term="copy queue"]');
   const diskPositions = () =>
     diagram.evaluate((root) =>
@@ -53,9 +49,7 @@ test('The LCR diagram is built up and focused as the text introduces its parts @
     await scrollToReadingLine(paragraphRevealing(page, 'queues'));
     await expect(player).toHaveAttribute('data-withheld', 'transport');
     await expect(diagram).toHaveAttribute('data-focus', /^current log/);
-    await scrollToReadingLine(
-      paragraphWithCue(page, { kind: 'action', play: 'suspend-and-resume' }),
-    );
+    await scrollToReadingLine(page.locator('.do[data-do="suspend-copy SG1"]'));
     await expect(diagram).toHaveAttribute('data-focus', 'copy queue');
     await expect(copyQueue).toHaveCSS('opacity', '1');
     expect(await diskPositions()).toEqual(positions);
@@ -106,7 +100,7 @@ test('The LCR diagram is built up and focused as the text introduces its parts @
 test('The SCC diagram opens complete, and is then built up from two servers and an array @desktop', async ({
   page,
 }) => {
-  const player = await openPlayer(page);
+  const player = await openArticle(page, 'built-up-cluster', 'scc-two-nodes');
   const start = paragraphWithCue(page, { withdrawn: '.' }).first();
   const lock = player.diagram.locator('[data-holds="data"] > .disk-lock');
   const name = player.diagram.locator('.name-tag');
@@ -117,8 +111,7 @@ test('The SCC diagram opens complete, and is then built up from two servers and 
     await scrollToReadingLine(start);
     for (const part of parts) await expect(part).toHaveCSS('opacity', '0');
     expect(await countLabels(player.diagram)).toBeLessThanOrEqual(11);
-    const { headline } = await start.locator(cue({ headline: '.' })).evaluate(cueOf);
-    await expect(player.root.locator('.panel-prompt .headline')).toHaveText(headline ?? '');
+    await expect(player.sentence).toHaveText('Both nodes share one disk array');
     await expect(player.root.locator('[data-start]').first()).toBeVisible();
   });
 
@@ -128,6 +121,23 @@ test('The SCC diagram opens complete, and is then built up from two servers and 
     await scrollToReadingLine(paragraphRevealing(page, 'locks'));
     await expect(name).toHaveCSS('opacity', '0');
     await expect(lock).toHaveCSS('opacity', '1');
+  });
+
+  await test.step('a paragraph moves the focus but not the time, even after a click on the status', async () => {
+    await scrollToReadingLine(paragraphRevealing(page, 'name'));
+    const instant = await player.playbackPosition();
+    for (const subject of [name, page.locator('[data-highlighting] [data-subject]')])
+      await expect(subject).toHaveCSS('background-color', 'rgb(255, 234, 148)');
+    await player.root.getByText('Mail is online').click();
+    await page.keyboard.press('Control');
+    await scrollToReadingLine(paragraphWithCue(page, { kind: 'focus' }));
+    await expect(name).not.toHaveAttribute('data-highlighted');
+    await expect(player.part('array')).toHaveAttribute('data-highlighted');
+    await player.expectState({ instant });
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.emulateMedia({ colorScheme });
+      await expectAccessible(page, `[data-simulation="${player.id}"]`);
+    }
   });
 
   await test.step('the reader’s own failover shows every part that it uses', async () => {
@@ -164,45 +174,20 @@ test('The SCC diagram opens complete, and is then built up from two servers and 
   });
 });
 
-test('A paragraph sets the focus without changing the time @desktop', async ({ page }) => {
-  const player = await openPlayer(page);
-  const diagram = player.root.locator('.cluster-diagram');
-  await scrollToReadingLine(paragraphWithTerm(page, 'clustered-mailbox-server'));
-  const instant = await player.root.getAttribute('data-instant');
-  const nameTag = diagram.locator('.name-tag');
-  for (const name of [nameTag, page.locator('[data-highlighting] [data-subject]')])
-    await expect(name).toHaveCSS('background-color', 'rgb(255, 234, 148)');
-
-  await test.step('clicking the status or pressing a modifier key does not take over', async () => {
-    await player.root.getByText('Mail is online').click();
-    await page.keyboard.press('Control');
-    await scrollToReadingLine(paragraphWithTerm(page, 'storage-area-network'));
-    await expect(nameTag).not.toHaveAttribute('data-highlighted');
-    await expect(diagram.locator('[data-part="array"]')).toHaveAttribute('data-highlighted');
-    await expect(player.root).toHaveAttribute('data-instant', instant ?? '');
-  });
-
-  for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme });
-    await expectAccessible(page, `[data-simulation="${player.id}"]`);
-  }
-});
-
 test('A phone withholds layers in the opening diagram, and shows them for a later action @phone', async ({
   page,
 }) => {
-  await page.goto(LCR_PATH);
-  const player = page.locator('[data-simulation="lcr"]');
+  const player = await openArticle(page, 'built-up-replication', 'lcr');
   for (const term of ['hub transport', 'copy queue'])
-    await expect(player.locator(`[data-term="${term}"]`)).toHaveCSS('opacity', '0');
-  await page.locator('[data-do="suspend-copy SG1"][data-figure-id="lcr"]').first().click();
-  await expect(player.locator('[data-term="copy queue"]')).toHaveCSS('opacity', '1');
+    await expect(player.diagram.locator(`[data-term="${term}"]`)).toHaveCSS('opacity', '0');
+  await player.actionLink('suspend-copy SG1').click();
+  await expect(player.diagram.locator('[data-term="copy queue"]')).toHaveCSS('opacity', '1');
 });
 
 test('A value that a paragraph mentions stays visible at its run’s ending, and under the reader’s control', async ({
   page,
 }) => {
-  await page.goto(LCR_PATH);
+  await page.goto(fixture('built-up-replication'));
   const player = new PlayerDriver(page, 'lcr-night');
   const action = player.actionLink('write SG1');
   await scrollToReadingLine(action);
@@ -221,7 +206,7 @@ test('A value that a paragraph mentions stays visible at its run’s ending, and
 test('A layer that the author hides appears only when the reader acts on it @desktop', async ({
   page,
 }) => {
-  await page.goto('articles/high-availability-fundamentals/');
+  await page.goto(fixture('hidden-layers'));
   const player = new PlayerDriver(page, 'all-faults-scc');
   await scrollToReadingLine(player.actionLink('fail array'));
   await player.expectState({ ready: true });
