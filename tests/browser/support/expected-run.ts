@@ -89,3 +89,6 @@ export class ExpectedRun {
     return this.narratedRun.execution.refusals.map(({ reason }) => reason.text);
   }
 }
+
+/** The run that most tests play. */
+export const FAILOVER = ExpectedRun.of('scc-two-nodes', 'power-off NODE1');
