@@ -1,15 +1,14 @@
-import { openPlayer } from '../../support/player.ts';
+import { loadPlayer, SEVERAL_PLAYERS_PATH } from '../../support/player.ts';
 import { expect, test } from '../../support/test.ts';
 import { WITH_PANEL } from '../../support/windows.ts';
 
-test.use(WITH_PANEL);
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ ...WITH_PANEL, contextOptions: { reducedMotion: 'reduce' } });
 
 test('An outage with no automatic recovery continues after waiting a day and ends when the fault is fixed', async ({
   page,
 }) => {
   await page.clock.install();
-  const player = await openPlayer(page, 'scc-storage');
+  const player = await loadPlayer(page, SEVERAL_PLAYERS_PATH, 'scc-storage');
   await player.actionLink('fail array').click();
   await player.expectEnding('down');
   await expect(player.mainButton).toHaveAttribute('data-suggests', 'repair array');
@@ -30,7 +29,6 @@ test('An outage with no automatic recovery continues after waiting a day and end
   await player.mainButton.dblclick();
   await player.expectState({ service: 'online' });
   await player.openEvents();
-  await expect(player.log.locator('[data-action="true"]'), 'a double click acts once').toHaveCount(
-    2,
-  );
+  const actions = player.log.locator('[data-action="true"]');
+  await expect(actions, 'a double click acts once').toHaveCount(2);
 });

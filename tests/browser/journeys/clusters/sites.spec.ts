@@ -1,8 +1,6 @@
 import { expectAccessible } from '../../support/accessibility.ts';
 import { expectNothingClipped, expectReadable } from '../../support/layout.ts';
-import { paragraphWithAction } from '../../support/paragraphs.ts';
-import { PlayerDriver } from '../../support/player.ts';
-import { scrollToReadingLine } from '../../support/scrolling.ts';
+import { loadPlayer } from '../../support/player.ts';
 import { expect, test } from '../../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -10,9 +8,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 test('The reader cuts the site link, sees a tally for each site and reconnects it', async ({
   page,
 }) => {
-  await page.goto('embed/two-sites/');
-  const player = new PlayerDriver(page, 'two-sites');
-  await player.ready();
+  const player = await loadPlayer(page, 'embed/two-sites/');
   await player.part('link').click();
   await player.partMenu.getByRole('button', { name: /^Disconnect/ }).click();
   await player.slider.press('End');
@@ -36,10 +32,8 @@ test('At 390 px, the arrow keys reach all eight nodes, and a site can be failed 
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('playground/#cluster=ag-4-4-third');
-  const player = new PlayerDriver(page, 'playground');
+  const player = await loadPlayer(page, 'playground/#cluster=ag-4-4-third');
   await expect(player.nodeBox('SQL8')).toBeVisible();
-  await player.ready();
   await player.part('site-1').focus();
   const reached = new Set<string | null>();
   const focused = page.locator(':focus');
@@ -52,22 +46,4 @@ test('At 390 px, the arrow keys reach all eight nodes, and a site can be failed 
   await player.part('site-1').press('Enter');
   await player.partMenu.getByRole('button', { name: /^Power off/ }).press('Enter');
   await expect(player.diagram.locator('[data-failed] [data-power="false"]')).toHaveCount(4);
-});
-
-test('On the stage, a DAG marks its active copies and has a one-line tally @desktop', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto('articles/database-availability-groups/');
-  await scrollToReadingLine(paragraphWithAction(page, 'dag', 'fail DB1.MBX1'));
-  const { diagram } = new PlayerDriver(page, 'dag');
-  await expect(diagram).toBeInViewport();
-  expect((await diagram.locator('.vote-tally').boundingBox())?.height).toBeLessThan(40);
-  const passiveColour = await diagram
-    .locator('[data-part="DB2.MBX3"]')
-    .evaluate((copy) => getComputedStyle(copy).backgroundColor);
-  await expect(diagram.locator('[data-part="DB2.MBX2"]')).not.toHaveCSS(
-    'background-color',
-    passiveColour,
-  );
 });

@@ -1,31 +1,24 @@
-import { PlayerDriver } from '../../support/player.ts';
-import { expectUsable } from '../../support/layout.ts';
+import { fixture } from '../../support/fixtures.ts';
+import { loadPlayer } from '../../support/player.ts';
 import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 import { PINNED_PHONE } from '../../support/windows.ts';
 import { actionOfRun } from '../../support/cues.ts';
+import { watchLayout } from './watch-layout.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 for (const deviceTag of ['@phone', '@desktop @deep'])
   test(`Suspending the standby copy stops a mailbox deletion from being replayed ${deviceTag}`, async ({
     page,
-  }, { project }) => {
-    await page.goto('embed/scr/');
-    const player = new PlayerDriver(page, 'scr');
-    await player.ready();
+  }) => {
+    const player = await loadPlayer(page, 'embed/scr/');
     const { diagram } = player;
-    const heightOf = (): Promise<number> => player.root.evaluate((root) => root.clientHeight);
-    const initialHeight = await heightOf();
-    const expectStableLayout = async (): Promise<void> => {
-      await expectUsable(page, project);
-      expect(await heightOf()).toBe(initialHeight);
-    };
     await expect(diagram.locator('[data-part="L-2"]')).toContainText(/5,760.*24\sh/);
-    await expectStableLayout();
+    const expectStableLayout = await watchLayout(player);
     await player.button('Permanently delete a mailbox').click();
     await player.expectEnding('damaged');
-    expect(await heightOf()).toBe(initialHeight);
+    await expectStableLayout();
     await player.mainButton.press('Enter');
     await expect(player.mainButton).toHaveAttribute('data-suggests', 'recover-mailbox SG1');
     await expect(diagram.locator('del')).toHaveCount(1);
@@ -37,7 +30,7 @@ test('A pinned status band has room for its state, and says in words that it omi
   page,
 }) => {
   await page.setViewportSize(PINNED_PHONE);
-  await page.goto('articles/standby-continuous-replication/');
+  await page.goto(fixture('standby-server'));
   const band = page.locator('[data-follows-text] .status');
   const steps = page.locator('.waterfall').first().locator('> [data-cue]');
   await scrollToReadingLine(steps.nth(2));

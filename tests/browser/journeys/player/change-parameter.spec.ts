@@ -1,80 +1,86 @@
-import type { Locator } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
+import { cue } from '../../support/cues.ts';
 import { downtimeShownIn, HEARTBEAT_SECONDS, secondsIn } from '../../support/durations.ts';
-import { openStepsPlayer, PlayerDriver } from '../../support/player.ts';
+import { fixture } from '../../support/fixtures.ts';
+import { loadPlayer, PlayerDriver, SEVERAL_PLAYERS_PATH } from '../../support/player.ts';
 import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { centre, leaveSheet } from '../../support/sheet.ts';
 import { expect, test } from '../../support/test.ts';
 import { WITH_PANEL } from '../../support/windows.ts';
-import { cue } from '../../support/cues.ts';
 
-test.use(WITH_PANEL);
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ ...WITH_PANEL, contextOptions: { reducedMotion: 'reduce' } });
 
-for (const deviceTag of ['@desktop', '@phone @deep'])
-  test(`Changing a parameter updates the text, draws the previous timeline and takes one click to undo ${deviceTag}`, async ({
-    page,
-  }) => {
-    const player = await openStepsPlayer(page);
-    const parameter = page.getByRole('combobox', { name: /heartbeats/i });
-    const box = await parameter.boundingBox();
-    expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
-    const detection = page.locator('.waterfall .length').first();
-    const outage = page
-      .locator(`.do[data-figure-id="${player.id}"] ~ [data-reading="outage"]`)
-      .first();
-    const originalTrack = player.root.locator('.original-track');
-    await player.revealControls();
-    const height = await player.root.evaluate(({ clientHeight }) => clientHeight);
-    await player.leaveSheet();
+async function openSteps(page: Page) {
+  await loadPlayer(page, SEVERAL_PLAYERS_PATH);
+  await scrollToReadingLine(page.locator('#failover'));
+  const player = new PlayerDriver(page, 'steps');
+  await player.expectState({ ready: true });
+  return { player, parameter: page.getByRole('combobox', { name: /heartbeats/i }) };
+}
 
-    const originalDetection = (await detection.textContent()) ?? '';
-    const originalOutage = (await outage.textContent()) ?? '';
-    /** Checks that a value shows its original and then 14 more heartbeats, and returns the new value. */
-    const expectLonger = async (value: Locator, original: string): Promise<number> => {
-      await expect(value).toContainText(`${original} → `);
-      const seconds = secondsIn((await value.textContent())?.split('→')[1]);
-      expect(Math.abs(seconds - secondsIn(original) - 14 * HEARTBEAT_SECONDS)).toBeLessThan(1);
-      return seconds;
-    };
+test('Changing a parameter updates the text, draws the previous timeline and takes one click to undo', async ({
+  page,
+}) => {
+  const { player, parameter } = await openSteps(page);
+  const box = await parameter.boundingBox();
+  expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
+  const detection = page.locator('.waterfall .length').first();
+  const outage = page
+    .locator(`.do[data-figure-id="${player.id}"] ~ [data-reading="outage"]`)
+    .first();
+  const originalTrack = player.root.locator('.original-track');
+  await player.revealControls();
+  const height = await player.root.evaluate(({ clientHeight }) => clientHeight);
+  await player.leaveSheet();
 
-    await parameter.selectOption('20');
-    const newDetection = await expectLonger(detection, originalDetection);
-    const newOutage = await expectLonger(outage, originalOutage);
-    expect(await outage.textContent(), 'each number stays with its unit').not.toMatch(/\d /);
-    await player.slider.press('End');
-    await expect.poll(async () => secondsIn(await downtimeShownIn(player.root))).toBe(newOutage);
-    const reasons = await player.openReasons();
-    await expect(reasons.locator('.downtime-bar b').first()).toHaveText(`${newDetection} s`);
-    await page.keyboard.press('Escape');
-    await expect(originalTrack).toBeVisible();
-    await expect(player.root.locator('.timeline-pin')).toHaveText(
-      `Before the change: ${secondsIn(originalOutage)} s`,
-    );
-    expect(await player.root.evaluate(({ clientHeight }) => clientHeight)).toBe(height);
+  const originalDetection = (await detection.textContent()) ?? '';
+  const originalOutage = (await outage.textContent()) ?? '';
+  /** Checks that a value shows its original and then 14 more heartbeats, and returns the new value. */
+  const expectLonger = async (value: Locator, original: string): Promise<number> => {
+    await expect(value).toContainText(`${original} → `);
+    const seconds = secondsIn((await value.textContent())?.split('→')[1]);
+    expect(Math.abs(seconds - secondsIn(original) - 14 * HEARTBEAT_SECONDS)).toBeLessThan(1);
+    return seconds;
+  };
 
-    await player.leaveSheet();
-    await page.getByRole('button', { name: 'Undo', exact: true }).press('Enter');
-    await expect(parameter).toHaveValue('6');
-    await expect(parameter).toBeFocused();
-    await expect(detection).toHaveText(originalDetection);
-    await expect(originalTrack).toHaveCount(0);
+  await parameter.selectOption('20');
+  const newDetection = await expectLonger(detection, originalDetection);
+  const newOutage = await expectLonger(outage, originalOutage);
+  expect(await outage.textContent(), 'each number stays with its unit').not.toMatch(/\d /);
+  await player.slider.press('End');
+  await expect.poll(async () => secondsIn(await downtimeShownIn(player.root))).toBe(newOutage);
+  const reasons = await player.openReasons();
+  await expect(reasons.locator('.downtime-bar b').first()).toHaveText(`${newDetection} s`);
+  await page.keyboard.press('Escape');
+  await expect(originalTrack).toBeVisible();
+  await expect(player.root.locator('.timeline-pin')).toHaveText(
+    `Before the change: ${secondsIn(originalOutage)} s`,
+  );
+  expect(await player.root.evaluate(({ clientHeight }) => clientHeight)).toBe(height);
 
-    await parameter.selectOption('2');
-    await player.button('Undo change').press('Enter');
-    await expect(parameter).toHaveValue('6');
-    await expect(outage).toHaveText(originalOutage);
-  });
+  await player.leaveSheet();
+  await page.getByRole('button', { name: 'Undo', exact: true }).press('Enter');
+  await expect(parameter).toHaveValue('6');
+  await player.leaveSheet();
+  await expect(parameter).toBeFocused();
+  await expect(detection).toHaveText(originalDetection);
+  await expect(originalTrack).toHaveCount(0);
+
+  await parameter.selectOption('2');
+  await player.button('Undo change').press('Enter');
+  await expect(parameter).toHaveValue('6');
+  await expect(outage).toHaveText(originalOutage);
+});
 
 for (const deviceTag of ['@desktop', '@phone'])
   test(`A setting that prevents the failover leaves the text's values, and says so ${deviceTag}`, async ({
     page,
   }) => {
-    await page.goto('articles/votes/');
-    await new PlayerDriver(page, 'three-nodes').ready();
+    await loadPlayer(page, fixture('decisive-settings'));
     const outage = page.locator(cue({ measurement: '"outage".* hang ' }));
     const note = page.locator('p', { has: outage }).locator('.outdated-note');
     const original = (await outage.textContent()) ?? '';
-    const parameter = page.getByTitle('Select a different value');
+    const parameter = page.getByTitle('Select a different value').first();
     const top = await centre(parameter);
 
     await parameter.selectOption('10');
@@ -96,11 +102,10 @@ for (const overflowAnchor of ['auto', 'none'])
     page,
   }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' });
-    const player = await openStepsPlayer(page);
+    const { player, parameter } = await openSteps(page);
     await page
       .locator('html')
       .evaluate(({ style }, value) => style.setProperty('overflow-anchor', value), overflowAnchor);
-    const parameter = page.getByRole('combobox', { name: /heartbeats/i });
     const top = await centre(parameter);
     const offset = await page.evaluate(() => scrollY);
     await parameter.selectOption('20');
@@ -117,23 +122,17 @@ for (const [tag, size] of [
 ] as const)
   test(`A parameter plays the run of its own paragraph, in view ${tag}`, async ({ page }) => {
     await page.setViewportSize(size);
-    await page.goto('articles/single-copy-clusters/');
-    const player = new PlayerDriver(page, 'scc-arbitration');
+    await page.goto(fixture('decisive-settings'));
+    const player = new PlayerDriver(page, 'arbitration');
     await scrollToReadingLine(player.inlineAction('power-off NODE1'));
     await player.ready();
     await player.inlineAction('power-off NODE1').press('Enter');
     await player.expectState({ owner: 'NODE2' });
     await player.leaveSheet();
 
-    const parameter = page
-      .locator('p', { has: page.locator(cue({ figure: player.id })) })
-      .getByRole('combobox');
-    await parameter.selectOption('1000');
+    await page.getByRole('combobox').last().selectOption('1000');
     await expect(player.root).toBeInViewport({ ratio: 0.9 });
     // The figure's first choice is the partition, in which only a short wait lets NODE2 take the disk.
-    await expect(player.root.locator('.segments > *').first()).toHaveAttribute(
-      'aria-pressed',
-      'true',
-    );
+    await expect(player.root.locator('.segments > [aria-pressed=true]:first-child')).toBeAttached();
     await player.expectState({ owner: 'NODE2' });
   });

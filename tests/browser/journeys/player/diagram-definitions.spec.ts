@@ -1,11 +1,9 @@
 import type { Page } from '@playwright/test';
-import { PlayerDriver } from '../../support/player.ts';
+import { loadPlayer } from '../../support/player.ts';
 import { expect, test } from '../../support/test.ts';
 
 async function openDiagram(page: Page, scenario: string) {
-  await page.goto(`embed/${scenario}/`);
-  const player = new PlayerDriver(page, scenario);
-  await player.ready();
+  const player = await loadPlayer(page, `embed/${scenario}/`);
   const area = player.root.getByRole('group', { name: /^Diagram/ });
   return { player, area, tooltip: area.locator('.part-definition') };
 }

@@ -1,90 +1,62 @@
-import type { Page } from '@playwright/test';
-import { advanceClock, installClock } from '../../support/clock.ts';
-import { ExpectedRun } from '../../support/expected-run.ts';
+import { advanceClock } from '../../support/clock.ts';
+import { FAILOVER } from '../../support/expected-run.ts';
 import { tabTo } from '../../support/keyboard.ts';
 import {
-  ARTICLE_PATH,
-  FIRST_SIMULATION_ID,
-  PlayerDriver,
-  openPlayer,
+  loadPausedPlayer,
+  loadPlayer,
+  PLAYER_PATH,
+  type PlayerDriver,
 } from '../../support/player.ts';
 import { expect, test } from '../../support/test.ts';
 import { NARROW_PHONE } from '../../support/windows.ts';
 
-const expected = ExpectedRun.of(FIRST_SIMULATION_ID, 'power-off NODE1');
-const { keyMoments, ending } = expected;
+const { keyMoments, ending } = FAILOVER;
 const headlines = keyMoments.map(({ headline }) => headline);
 
 /** Limits the loops that wait for an ending or for a healthy system. */
 const MAX_SECONDS = 30;
 const MAX_PRESSES = 12;
 
-async function openWithClockPaused(page: Page, path: string, id?: string): Promise<PlayerDriver> {
-  await installClock(page);
-  await page.goto(path);
-  const player = new PlayerDriver(page, id);
-  await player.ready();
-  await page.clock.pauseAt(Date.now() + 60_000);
-  return player;
-}
-
 /** The panel shows a new run two animation frames after the diagram. */
-const advanceToPanel = (page: Page): Promise<void> => page.clock.runFor(100);
+const PANEL_DELAY_MS = 100;
 
 /** Plays to the ending. Returns each different list of moments and size of the diagram on the way. */
 async function watchToEnding(player: PlayerDriver) {
   const lists = new Set<string>();
   const sizes = new Set<string>();
   await player.expectState({ playing: true });
-  await advanceToPanel(player.page);
+  await player.page.clock.runFor(PANEL_DELAY_MS);
   for (let second = 0; second < MAX_SECONDS; second += 1) {
-    lists.add(
-      await player.moments.evaluateAll((all) =>
-        all.map((element) => element.querySelector('span')?.textContent).join(),
-      ),
-    );
-    sizes.add(
-      await player.diagram.evaluate(
-        (element) => `${element.clientWidth} × ${element.clientHeight}`,
-      ),
-    );
+    const { list, size } = await player.root.evaluate((root) => {
+      const moments = root.querySelectorAll(
+        '.player-panel .key-moments:not(.popover *) [data-reached="true"] > *',
+      );
+      const diagram = root.querySelector('.cluster-diagram');
+      return {
+        list: [...moments].map((moment) => moment.querySelector('span')?.textContent).join(),
+        size: `${diagram?.clientWidth} × ${diagram?.clientHeight}`,
+      };
+    });
+    lists.add(list);
+    sizes.add(size);
     if (await player.ending.isVisible()) break;
     await advanceClock(player.page, 1_000);
   }
   return { lists: [...lists], sizes: [...sizes] };
 }
 
-const PLACES = [
-  { name: 'In an article', path: ARTICLE_PATH, start: '.guess', tags: '@desktop @quick @content' },
-  {
-    name: 'In a single column',
-    path: ARTICLE_PATH,
-    start: '[data-press]',
-    tags: '@phone',
-    size: NARROW_PHONE,
-  },
-  { name: 'On the home page', path: './', start: '.guess', tags: '' },
-  {
-    name: 'In the playground',
-    path: 'playground/',
-    id: 'playground',
-    start: '[data-press]',
-    tags: '',
-  },
-  {
-    name: 'In an embedded player',
-    path: `embed/${FIRST_SIMULATION_ID}/`,
-    start: '[data-start]',
-    tags: '',
-  },
-];
-
-for (const { name, path, id, start, tags, size } of PLACES)
+for (const [name, path, start, tags] of [
+  ['In an article', PLAYER_PATH, '.guess', '@desktop @quick'],
+  ['In a single column', PLAYER_PATH, '[data-press]', '@phone'],
+  ['On the home page', './', '.guess', ''],
+  ['In the playground', 'playground/', '[data-press]', ''],
+  ['In an embedded player', 'embed/scc-two-nodes/', '[data-start]', '@deep'],
+] as const)
   test(`${name}, key moments accumulate up to the ending, whose main button repairs the cluster ${tags}`, async ({
     page,
   }) => {
-    if (size) await page.setViewportSize(size);
-    const player = await openWithClockPaused(page, path, id);
+    if (tags === '@phone') await page.setViewportSize(NARROW_PHONE);
+    const player = await loadPausedPlayer(page, path);
     await page.locator(start).first().click();
     const failover = await watchToEnding(player);
     const lists = headlines.map((_, index) => headlines.slice(0, index + 1).join());
@@ -111,7 +83,7 @@ for (const { name, path, id, start, tags, size } of PLACES)
 
 test('In a low laptop window, the home page shows the whole result @desktop', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 600 });
-  const player = await openWithClockPaused(page, './');
+  const player = await loadPausedPlayer(page, './');
   await page.locator('.guess').first().click();
   await watchToEnding(player);
   for (const part of ['.status', '.diagram-area', '.key-moments', '.panel-text', '.run-action'])
@@ -122,7 +94,7 @@ test('Where the list of moments does not fit, the markers stay and "Why?" has th
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  const player = await openWithClockPaused(page, './');
+  const player = await loadPausedPlayer(page, './');
   await page.locator('.guess').first().click();
   await watchToEnding(player);
   await expect(player.moments.first()).toBeHidden();
@@ -130,29 +102,24 @@ test('Where the list of moments does not fit, the markers stay and "Why?" has th
   await expect((await player.openReasons()).locator('.key-moments span')).toHaveText(headlines);
 });
 
-test('The home page has one pause control at a time', async ({ page }) => {
-  const player = await openWithClockPaused(page, './');
+test('The home page has one pause control at a time, and ignores a late click on Skip', async ({
+  page,
+}) => {
+  const player = await loadPausedPlayer(page, './');
   await expect(player.button(/^Pause/)).toHaveCount(1);
   await player.mainButton.press('Enter');
   await player.expectState({ playing: true });
   await expect(player.button(/^Pause/)).toHaveCount(1);
   await player.button('Skip to the result').press('Enter');
-  await player.expectEnding();
-  await expect(await player.tool(/^Pause/)).toHaveCount(1);
-});
-
-test('A late tap on Skip does not press the button that has replaced it', async ({ page }) => {
-  const player = await openWithClockPaused(page, './');
-  await player.mainButton.press('Enter');
-  await player.button('Skip to the result').press('Enter');
   await player.mainButton.click({ force: true });
   await player.expectEnding('restored');
+  await expect(await player.tool(/^Pause/)).toHaveCount(1);
 });
 
 test('Pressing Enter on one button skips to each ending and leads from a failed log disk back to health @desktop', async ({
   page,
 }) => {
-  const player = await openWithClockPaused(page, 'embed/lcr/', 'lcr');
+  const player = await loadPausedPlayer(page, 'embed/lcr/');
   await player.button('Fail log disk L').press('Enter');
   await tabTo(page, player.button('Skip to the result'), 'Shift+Tab');
   await page.keyboard.press('Enter');
@@ -175,20 +142,33 @@ test('Pressing Enter on one button skips to each ending and leads from a failed 
 test('The focus stays in the player when Skip gives way to an ending without a repair @desktop', async ({
   page,
 }) => {
-  const player = await openWithClockPaused(page, 'embed/dag/', 'dag');
+  const player = await loadPausedPlayer(page, 'embed/dag/');
   await player.part('DB1.MBX1').press('Enter');
   await player.partMenu.locator('[data-action="fail DB1.MBX1"]').press('Enter');
-  await advanceToPanel(page);
+  await page.clock.runFor(PANEL_DELAY_MS);
   await player.button('Skip to the result').focus();
   await watchToEnding(player);
+  await expect(player.root.locator(':focus')).toHaveCount(1);
+});
+
+test('After a fire, the main button starts again and the focus stays in the player @desktop', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const player = await loadPlayer(page, 'embed/scr-site-lost/');
+  await player.mainButton.press('Enter');
+  await player.expectEnding('down');
+  await player.mainButton.press('Enter');
+  await player.expectState({ service: 'online', owner: 'STANDBY' });
+  await player.mainButton.press('Enter');
+  await player.expectState({ owner: 'SERVER1', phase: 'rest', playing: false });
   await expect(player.root.locator(':focus')).toHaveCount(1);
 });
 
 test('Selecting a key moment explains it, and "Explain each step" walks through the full narration @desktop', async ({
   page,
 }) => {
-  const player = await openPlayer(page);
-  await player.revealControls();
+  const player = await loadPlayer(page);
   await player.mainButton.press('Enter');
   await player.slider.press('End');
   for (const [index, { at }] of keyMoments.entries()) {
@@ -199,18 +179,18 @@ test('Selecting a key moment explains it, and "Explain each step" walks through 
     await expect(moment).toBeFocused();
     await expect(player.moments, 'the later moments stay').toHaveCount(keyMoments.length);
   }
-  const { why } = expected.sentence('node-declared-down');
+  const { why } = FAILOVER.sentence('node-declared-down');
   await player.clickUntilVisible(player.moments.nth(1), player.narration.getByText(why));
   await expect(await player.openReasons()).toContainText(
-    expected.sentence('node-powered-off').text,
+    FAILOVER.sentence('node-powered-off').text,
   );
   await page.keyboard.press('Escape');
   await player.button('Back to the result').press('Enter');
-  await player.expectState({ instant: expected.end });
+  await player.expectState({ instant: FAILOVER.end });
 
   await player.explainEachStep();
   await expect(player.root.locator(':focus')).toHaveCount(1);
-  for (const { text } of expected.narratedRun.timeline.captions) {
+  for (const { text } of FAILOVER.narratedRun.timeline.captions) {
     await expect(player.sentence).toHaveText(`${text} Why?`);
     await player.button('Next step').press('Enter');
   }

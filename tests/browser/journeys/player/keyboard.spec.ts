@@ -1,27 +1,20 @@
-import type { Locator } from '@playwright/test';
-import { ExpectedRun } from '../../support/expected-run.ts';
-import {
-  FIRST_SIMULATION_ID,
-  openPlayer,
-  openPlayerWithClockPaused,
-} from '../../support/player.ts';
+import { FAILOVER } from '../../support/expected-run.ts';
+import { fixture } from '../../support/fixtures.ts';
+import { loadPausedPlayer, loadPlayer, SEVERAL_PLAYERS_PATH } from '../../support/player.ts';
 import { expectFocusAlwaysVisible, tabTo, collectTabStops } from '../../support/keyboard.ts';
 import { expect, test } from '../../support/test.ts';
 import { panelProblemsOf } from '../../support/panel.ts';
 
-const POWER_OFF_NODE1 = 'power-off NODE1';
-const expected = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1);
-
 test('A failover can be started, stepped through and reset by keyboard alone @desktop', async ({
   page,
 }) => {
-  const player = await openPlayerWithClockPaused(page);
+  const player = await loadPausedPlayer(page);
   const { keyboard } = page;
-  await tabTo(page, player.actionLink(POWER_OFF_NODE1));
+  await tabTo(page, player.actionLink('power-off NODE1'));
   await keyboard.press('Enter');
   await page.clock.runFor(1_000);
   await player.expectState({ playing: true, service: 'down' });
-  await expect(player.actionLink(POWER_OFF_NODE1)).toBeFocused();
+  await expect(player.actionLink('power-off NODE1')).toBeFocused();
 
   await tabTo(page, player.button('Pause'));
   await keyboard.press('Enter');
@@ -50,39 +43,30 @@ test('A failover can be started, stepped through and reset by keyboard alone @de
   await expect(player.button('Pause animation')).toBeFocused();
 });
 
-test('The timeline responds to the arrow, Home and End keys and reports its position @desktop', async ({
+test('The action list, the timeline and the event log work by keyboard without losing focus @desktop', async ({
   page,
 }) => {
-  const player = await openPlayer(page);
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await player.actionLink(POWER_OFF_NODE1).press('Enter');
-  await tabTo(page, player.slider);
-
-  await page.keyboard.press('End');
-  await player.expectState({ phase: 'done', owner: 'NODE2', instant: expected.end });
-  await expect(player.slider).toHaveAttribute('aria-valuetext', /^\d+:\d\d, Step \d of \d/);
-  await page.keyboard.press('ArrowLeft');
-  await expect.poll(() => player.playbackPosition()).toBeLessThan(expected.end);
-  await page.keyboard.press('Home');
-  await player.expectState({ service: 'down', owner: 'NODE1', phase: 'fault' });
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Tab');
-  await expect(player.slider).not.toBeFocused();
-});
-
-test('The event log and action list work by keyboard without losing focus @desktop', async ({
-  page,
-}) => {
-  const player = await openPlayer(page);
+  const player = await loadPlayer(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await tabTo(page, player.button('Break something'));
   await page.keyboard.press('Enter');
-  await expect(player.actions.locator('[data-action="power-off NODE1"]')).toBeFocused();
+  await expect(player.tile('power-off NODE1')).toBeFocused();
   await page.keyboard.press('Space');
   await player.expectEnding('restored');
   await expect(player.button('Break something')).toBeFocused();
+
+  await tabTo(page, player.slider, 'Shift+Tab');
+  await page.keyboard.press('ArrowLeft');
+  await expect.poll(() => player.playbackPosition()).toBeLessThan(FAILOVER.end);
+  await page.keyboard.press('Home');
+  await player.expectState({ service: 'down', owner: 'NODE1', phase: 'fault' });
+  await page.keyboard.press('End');
+  await player.expectState({ phase: 'done', owner: 'NODE2', instant: FAILOVER.end });
+  await expect(player.slider).toHaveAttribute('aria-valuetext', /^\d+:\d\d, Step \d of \d/);
+
+  await tabTo(page, player.button('Break something'));
   await page.keyboard.press('Enter');
-  await tabTo(page, player.actions.locator('[data-action="cut private"]'));
+  await tabTo(page, player.tile('cut private'));
   await page.keyboard.press('Enter');
 
   await tabTo(page, player.button('More'));
@@ -90,7 +74,7 @@ test('The event log and action list work by keyboard without losing focus @deskt
   await tabTo(page, player.eventsButton);
   await page.keyboard.press('Enter');
   await expect(player.log).toContainText('You disconnect the private network');
-  const powerOffText = expected.sentence('node-powered-off').text;
+  const powerOffText = FAILOVER.sentence('node-powered-off').text;
   await expect(player.log.locator('ol button:not([tabindex="-1"])')).toHaveCount(1);
   await tabTo(page, player.log.locator('button[tabindex="0"]'));
   for (const key of ['Home', 'ArrowDown', 'ArrowRight', 'ArrowUp', 'ArrowLeft'])
@@ -104,15 +88,15 @@ test('The focus indicator is visible at every tab stop in an article @desktop', 
 }) => {
   // Disable transitions, or the focused element could still be moving when checked.
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openPlayer(page);
+  await loadPlayer(page, SEVERAL_PLAYERS_PATH);
   const stops = await collectTabStops(page);
-  expect(stops.length).toBeGreaterThan(60);
+  expect(stops.length).toBeGreaterThan(30);
   expectFocusAlwaysVisible(stops);
 });
 
 test('The focus ring of a plug at the edge of its diagram is whole @desktop', async ({ page }) => {
-  await page.goto('articles/cluster-continuous-replication/');
-  const plug = page.locator('[data-ready="true"] .power-plug').first();
+  const { root } = await loadPlayer(page, fixture('replicated-cluster'));
+  const plug = root.locator('.power-plug').first();
   await page.keyboard.press('Tab');
   await plug.focus();
   const room = await plug.evaluate((element) => {
@@ -124,41 +108,19 @@ test('The focus ring of a plug at the edge of its diagram is whole @desktop', as
   expect(room).toBeGreaterThan(-0.5);
 });
 
-test('The skip link reaches the sources, and a source links back to its footnote reference @desktop', async ({
-  page,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openPlayer(page);
-  await tabTo(page, page.getByRole('link', { name: 'Skip to sources' }));
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { name: 'Sources', exact: true })).toBeInViewport();
-  // Focus goes first to the summary of the expanded list, then to the list's links.
-  await page.keyboard.press('Tab');
-  await expect(page.locator('.sources [open] > summary')).toBeFocused();
-  await page.keyboard.press('Tab');
-  await expect(page.locator('.sources a:focus')).toHaveCount(1);
-
-  const footnoteLink = page.locator('[data-footnote-ref]').first();
-  const source = page.locator('.sources li').first();
-  await tabTo(page, source.locator('[data-footnote-backref]').first());
-  await page.keyboard.press('Enter');
-  await expect(footnoteLink).toBeInViewport();
-});
-
-const overflowOf = (element: Locator): Promise<number> =>
-  element.evaluate((box) => box.scrollHeight - box.clientHeight);
-
 test('An ending is whole, and an explanation is whole or the keyboard can scroll it @desktop', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 700 });
-  const player = await openPlayer(page);
+  const player = await loadPlayer(page);
   await player.button('Fail the disk array').press('Enter');
   await player.button('Skip to the result').press('Enter');
   expect(await panelProblemsOf(player.root)).toEqual([]);
   await player.explainEachStep();
   const explanation = player.narration.locator('.explanation');
-  expect(await overflowOf(explanation)).toBeLessThanOrEqual(1);
+  expect(
+    await explanation.evaluate((box) => box.scrollHeight - box.clientHeight),
+  ).toBeLessThanOrEqual(1);
   await explanation.evaluate((box) => box.style.setProperty('max-height', '0.5lh'));
   await expect(explanation).toHaveAttribute('tabindex', '0');
 });

@@ -1,32 +1,22 @@
+import type { Locator } from '@playwright/test';
 import { advanceClock } from '../../support/clock.ts';
-import { ExpectedRun } from '../../support/expected-run.ts';
-import {
-  FIRST_SIMULATION_ID,
-  IN_PLACE_SIMULATION_ID,
-  PlayerDriver,
-  openPlayer,
-  openPlayerWithClockPaused,
-} from '../../support/player.ts';
+import { FAILOVER } from '../../support/expected-run.ts';
+import { fixture } from '../../support/fixtures.ts';
+import { loadPausedPlayer, loadPlayer } from '../../support/player.ts';
 import { expect, test } from '../../support/test.ts';
 import { pressTool } from '../../support/tools.ts';
-import { NARROW_PHONE } from '../../support/windows.ts';
+import { WITH_PANEL } from '../../support/windows.ts';
 
-const POWER_OFF_NODE1 = 'power-off NODE1';
-const expected = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1);
+test.use(WITH_PANEL);
 
-const SCREENS = [
-  { tag: '@desktop @deep', width: 1366, height: 680, id: FIRST_SIMULATION_ID },
-  { tag: '@phone', ...NARROW_PHONE, id: IN_PLACE_SIMULATION_ID },
-];
-
-for (const { tag, width, height, id } of SCREENS) {
+for (const tag of ['@phone', '@desktop @deep']) {
   test(`The event log follows the run and covers neither the diagram nor the playback row ${tag}`, async ({
     page,
+    isMobile,
   }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.setViewportSize({ width, height });
-    const player = await openPlayer(page, id);
-    const run = ExpectedRun.of(id, POWER_OFF_NODE1);
+    if (!isMobile) await page.setViewportSize({ width: 1366, height: 680 });
+    const player = await loadPlayer(page, fixture('player'));
     // A phone plays the run in the page only if the whole player is in view.
     await player.root.evaluate((root) => root.scrollIntoView({ block: 'center' }));
     await player.plug.press('Enter');
@@ -46,9 +36,9 @@ for (const { tag, width, height, id } of SCREENS) {
     await expect(await player.tool(/^Events/)).toHaveText(`Events (${count})`);
 
     // Going back to an event keeps the later rows, so that the list does not move.
-    const row = player.logEntry(run.sentence('node-declared-down').text);
+    const row = player.logEntry(FAILOVER.sentence('node-declared-down').text);
     await row.getByRole('button', { name: 'Go to this moment' }).press('Enter');
-    await player.expectState({ instant: run.first('node-declared-down').at });
+    await player.expectState({ instant: FAILOVER.first('node-declared-down').at });
     await expect(row).toHaveAttribute('data-current', 'true');
     await expect(rows).toHaveCount(count);
 
@@ -67,12 +57,43 @@ for (const { tag, width, height, id } of SCREENS) {
   });
 }
 
-test('On a laptop, the embed code is reachable from Share @desktop', async ({ page }) => {
+for (const [gesture, tag] of [
+  ['click', '@desktop'],
+  ['tap', '@phone'],
+] as const)
+  test(`A ${gesture} opens More, whose tools pause the run and open the event log ${tag}`, async ({
+    page,
+  }) => {
+    const player = await loadPausedPlayer(page);
+    const select = async (control: Locator): Promise<void> => {
+      // The page ignores a click that closely follows a scroll or another click.
+      await advanceClock(page, 1_000);
+      await control[gesture]();
+    };
+    await select(player.plug);
+    await player.expectState({ playing: true });
+    await expect(player.root).toBeInViewport({ ratio: 0.999 });
+    // A smooth scroll runs on the real clock, and would keep extending the time without clicks.
+    await player.root.evaluate(() => scrollBy({ top: 1, behavior: 'instant' }));
+    await select(player.button('More'));
+    await select(player.button('Pause animation'));
+    await player.expectState({ playing: false });
+    await expect(player.button('Play animation')).toBeVisible();
+    await select(player.eventsButton);
+    await expect(player.log).toBeVisible();
+    await expect(player.button('More')).toHaveAttribute('aria-expanded', 'false');
+  });
+
+test('On a laptop, More has a legend with outlined symbols, and Share shows the embed code @desktop', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.goto('articles/local-continuous-replication/');
-  const player = new PlayerDriver(page, 'lcr');
-  await player.ready();
+  const player = await loadPlayer(page, fixture('log-shipping'));
+  await player.button('More').click();
+  const envelope = player.root.locator('.popover [href="#change-message"]').first();
+  await expect(envelope).toHaveCSS('fill', 'rgb(255, 255, 255)');
+  await page.keyboard.press('Escape');
   await pressTool(player.root, 'Share');
   const embed = player.root.locator('.embed-code');
   await embed.locator('summary').press('Enter');
@@ -83,8 +104,8 @@ test('On a laptop, the embed code is reachable from Share @desktop', async ({ pa
 test('The recovery action is offered as soon as only an administrator can help @desktop', async ({
   page,
 }) => {
-  const player = await openPlayerWithClockPaused(page);
-  await player.actionLink(POWER_OFF_NODE1).press('Enter');
+  const player = await loadPausedPlayer(page);
+  await player.actionLink('power-off NODE1').press('Enter');
   await page.clock.runFor(500);
   await player.button('Break something').press('Enter');
   await page.clock.runFor(500);
@@ -98,7 +119,7 @@ test('The ending of a second run offers to compare it with the first @desktop', 
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const player = await openPlayer(page);
+  const player = await loadPlayer(page);
   await player.mainButton.press('Enter');
   await pressTool(player.root, 'Reset');
   await player.act('move EXMBX NODE2');
@@ -108,11 +129,11 @@ test('The ending of a second run offers to compare it with the first @desktop', 
   await expect(player.button('Play')).toBeFocused();
   await player.button('Open A').press('Enter');
   await player.slider.press('End');
-  await expect(player.ending.locator('.headline')).toContainText(expected.ending.headline);
+  await expect(player.ending.locator('.headline')).toContainText(FAILOVER.ending.headline);
 });
 
 test('Before any failure, More offers normal operation @desktop', async ({ page }) => {
-  const player = await openPlayerWithClockPaused(page);
+  const player = await loadPausedPlayer(page);
   const start = await player.playbackPosition();
   await pressTool(player.root, 'Watch normal operation');
   await page.clock.runFor(1_000);

@@ -1,7 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { holdScripts } from '../../support/delay-scripts.ts';
 import { findLabelProblems } from '../../support/diagram-labels.ts';
-import { PlayerDriver } from '../../support/player.ts';
+import { fixture } from '../../support/fixtures.ts';
+import { loadPlayer, PlayerDriver } from '../../support/player.ts';
 import { scrollToAndMeasure } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -10,28 +11,28 @@ interface Point {
   readonly y: number;
 }
 
-/** One pointer, which the tests press, move and release. */
-interface Pointer {
-  press(at: Point): Promise<unknown>;
-  move(to: Point): Promise<unknown>;
-  release(): Promise<unknown>;
-}
-
-const mouseOf = ({ mouse }: Page): Pointer => ({
-  press: ({ x, y }) => mouse.move(x, y).then(() => mouse.down()),
-  move: ({ x, y }) => mouse.move(x, y),
-  release: () => mouse.up(),
-});
-
-async function fingerOf(page: Page): Promise<Pointer> {
+/** Returns a mouse, or a finger if the page has a touch screen. */
+async function pointerOf(page: Page) {
+  const { mouse } = page;
   const session = await page.context().newCDPSession(page);
-  const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: Point[]) =>
+  const hasTouch = await page.evaluate(() => navigator.maxTouchPoints > 0);
+  const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: Point[]) =>
     session.send('Input.dispatchTouchEvent', { type, touchPoints });
-  return {
-    press: (at) => send('touchStart', at),
-    move: (to) => send('touchMove', to),
-    release: () => send('touchEnd'),
-  };
+  const release = () => (hasTouch ? touch('touchEnd') : mouse.up());
+  /** Takes hold of a plug, or of a point, and moves it without releasing it. */
+  async function hold(target: Locator | Point, dx: number, dy = 0): Promise<void> {
+    const { x, y } = 'x' in target ? target : await centreOf(target);
+    await (hasTouch ? touch('touchStart', { x, y }) : mouse.move(x, y).then(() => mouse.down()));
+    for (const part of [0.25, 0.5, 0.75, 1]) {
+      const to = { x: x + part * dx, y: y + part * dy };
+      await (hasTouch ? touch('touchMove', to) : mouse.move(to.x, to.y));
+    }
+  }
+  async function drag(target: Locator | Point, dx: number, dy = 0): Promise<void> {
+    await hold(target, dx, dy);
+    await release();
+  }
+  return { hold, release, drag };
 }
 
 const centreOf = (plug: Locator): Promise<Point> =>
@@ -40,27 +41,10 @@ const centreOf = (plug: Locator): Promise<Point> =>
     return { x: Math.round(x), y: Math.round(y) };
   });
 
-/** Drags from the middle of a plug that has no cord. */
-async function dragSmallPlug(pointer: Pointer, plug: Locator, dx: number, dy = 0): Promise<void> {
+/** Returns the middle of a plug that has no cord. */
+async function badgeOf(plug: Locator): Promise<Point> {
   const { x, y, width, height } = await scrollToAndMeasure(plug.locator('.plug-badge'));
-  await holdAt(pointer, { x: x + width / 2, y: y + height / 2 }, dx, dy);
-  await pointer.release();
-}
-
-/** Takes hold of a plug and moves it, without releasing it. */
-async function hold(pointer: Pointer, plug: Locator, dx: number, dy = 0): Promise<void> {
-  await holdAt(pointer, await centreOf(plug), dx, dy);
-}
-
-async function holdAt(pointer: Pointer, { x, y }: Point, dx: number, dy: number): Promise<void> {
-  await pointer.press({ x, y });
-  for (const part of [0.25, 0.5, 0.75, 1])
-    await pointer.move({ x: x + part * dx, y: y + part * dy });
-}
-
-async function drag(pointer: Pointer, plug: Locator, dx: number, dy = 0): Promise<void> {
-  await hold(pointer, plug, dx, dy);
-  await pointer.release();
+  return { x: x + width / 2, y: y + height / 2 };
 }
 
 /** Opens the home page, and records the action of each click that reaches a plug's button. */
@@ -84,7 +68,6 @@ const hintOf = (plug: Locator): Promise<string> =>
 for (const device of ['mouse', 'finger'] as const)
   test.describe(`With a ${device} @desktop`, () => {
     test.use(device === 'finger' ? { hasTouch: true, viewport: { width: 820, height: 1180 } } : {});
-    const pointerOf = async (page: Page) => (device === 'mouse' ? mouseOf(page) : fingerOf(page));
 
     test('a plug follows the pointer, and switches the power once each way', async ({ page }) => {
       const { player, first, second, actions } = await openHome(page);
@@ -93,7 +76,7 @@ for (const device of ['mouse', 'finger'] as const)
       const seated = await centreOf(first);
 
       await test.step('a short drag springs back', async () => {
-        await hold(pointer, first, 17);
+        await pointer.hold(first, 17);
         await expect.poll(() => centreOf(first)).toEqual({ ...seated, x: seated.x + 17 });
         await pointer.release();
         await expect.poll(() => centreOf(first)).toEqual(seated);
@@ -102,7 +85,7 @@ for (const device of ['mouse', 'finger'] as const)
       });
 
       await test.step('the power fails while the plug is still held', async () => {
-        await hold(pointer, first, 80, -10);
+        await pointer.hold(first, 80, -10);
         await expect(player.nodeBox('NODE1')).toHaveAttribute('data-power', 'false');
         await expect.poll(() => centreOf(first)).toEqual({ x: seated.x + 80, y: seated.y - 10 });
         await pointer.release();
@@ -111,11 +94,11 @@ for (const device of ['mouse', 'finger'] as const)
 
       await test.step('the other plug comes out to the left during the run', async () => {
         await player.button('Pause').press('Enter');
-        await drag(pointer, second, -80);
+        await pointer.drag(second, -80);
         await expect(second).toHaveAttribute('data-plug', 'out');
       });
 
-      await drag(pointer, first, -80);
+      await pointer.drag(first, -80);
       await expect(player.nodeBox('NODE1')).toHaveAttribute('data-power', 'true');
       await expect.poll(() => centreOf(first)).toEqual(seated);
       expect(await actions()).toEqual(['power-off NODE1', 'power-off NODE2', 'power-on NODE1']);
@@ -125,17 +108,15 @@ for (const device of ['mouse', 'finger'] as const)
     test('a press that slips a few pixels is a click', async ({ page }) => {
       const { player, first, actions } = await openHome(page);
       await player.ready();
-      await drag(await pointerOf(page), first, 8, 3);
+      await (await pointerOf(page)).drag(first, 8, 3);
       await expect(first).toHaveAttribute('data-plug', 'out');
       expect(await actions()).toEqual(['power-off NODE1']);
     });
 
     test('a drag switches a small plug once, and opens no menu', async ({ page }) => {
-      await page.goto('articles/standby-continuous-replication/');
-      const player = new PlayerDriver(page, 'scr');
-      await player.ready();
+      const player = await loadPlayer(page, `${fixture('standby-server')}#scr`, 'scr');
       const pointer = await pointerOf(page);
-      await dragSmallPlug(pointer, player.plug, -60);
+      await pointer.drag(await badgeOf(player.plug), -60);
       await expect(player.plug).toHaveAttribute('data-plug', 'out');
       await expect(player.partMenu).toBeHidden();
       await player.plug.press('Enter');
@@ -143,7 +124,7 @@ for (const device of ['mouse', 'finger'] as const)
 
       await test.step('upwards, a mouse pulls the plug and a finger scrolls', async () => {
         const second = player.diagram.locator('[data-plug]').last();
-        await dragSmallPlug(pointer, second, -12, -100);
+        await pointer.drag(await badgeOf(second), -12, -100);
         await expect(second).toHaveAttribute('data-plug', device === 'mouse' ? 'out' : 'in');
       });
     });
@@ -151,7 +132,7 @@ for (const device of ['mouse', 'finger'] as const)
     test('a drag before hydration counts as a click', async ({ page }) => {
       const releaseScripts = await holdScripts(page, 'HomeDemoIsland');
       const { player, first } = await openHome(page);
-      await drag(await pointerOf(page), first, 250);
+      await (await pointerOf(page)).drag(first, 250);
       await expect(first).toHaveAttribute('aria-busy', 'true');
       releaseScripts();
       await expect(player.nodeBox('NODE1')).toHaveAttribute('data-power', 'false');
@@ -166,7 +147,7 @@ test.describe('On a tablet @desktop', () => {
     await player.ready();
     await first.tap();
     await expect(first).toHaveAttribute('data-plug', 'out');
-    await drag(await fingerOf(page), first, 0, -200);
+    await (await pointerOf(page)).drag(first, 0, -200);
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
     expect(await actions()).toEqual(['power-off NODE1']);
   });
@@ -193,9 +174,7 @@ test('Enter and the buttons move the plug, and a reset puts it back @desktop', a
 
 test('A cord keeps clear of the backup tape in an area of any size @desktop', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('embed/scc-two-nodes/');
-  const player = new PlayerDriver(page, 'scc-two-nodes');
-  await player.ready();
+  const player = await loadPlayer(page, 'embed/scc-two-nodes/');
   await player.part('E').press('Enter');
   await player.partMenu.locator('[data-action="fail E"]').press('Enter');
   await player.diagram.locator('[data-plug]').last().press('Enter');

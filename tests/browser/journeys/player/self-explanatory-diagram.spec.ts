@@ -1,11 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
-import { openPlayer } from '../../support/player.ts';
+import { loadPlayer } from '../../support/player.ts';
 import { playQuizRun } from '../../support/quiz.ts';
 import { expect, test } from '../../support/test.ts';
 import { WITH_PANEL } from '../../support/windows.ts';
 
-test.use(WITH_PANEL);
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ ...WITH_PANEL, contextOptions: { reducedMotion: 'reduce' } });
 
 /** Lists the visible buttons and diagram components that are drawn in the colour of a failure, except the legend's key to it. */
 function redElementsOf(page: Page): Promise<readonly string[]> {
@@ -43,7 +42,7 @@ const verdictOf = (answer: Locator): Promise<string> =>
 test('The diagram of a healthy cluster shows nothing in red and explains its symbols and hardware, and quiz answers are marked in place', async ({
   page,
 }) => {
-  const player = await openPlayer(page);
+  const player = await loadPlayer(page);
   expect(await redElementsOf(page)).toEqual([]);
   await expect(player.diagram.locator('.diagram-legend .glyph')).toHaveCount(4);
   const height = async (): Promise<number> =>

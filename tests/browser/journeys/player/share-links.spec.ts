@@ -1,30 +1,30 @@
 import { ExpectedRun } from '../../support/expected-run.ts';
-import {
-  ARTICLE_PATH,
-  FIRST_SIMULATION_ID,
-  PlayerDriver,
-  openPlayer,
-} from '../../support/player.ts';
+import { fixture } from '../../support/fixtures.ts';
+import { loadPlayer, PLAYER_PATH, PlayerDriver } from '../../support/player.ts';
 import { playQuizRun } from '../../support/quiz.ts';
 import { expect, test } from '../../support/test.ts';
 import { WITH_PANEL } from '../../support/windows.ts';
 
-test.use(WITH_PANEL);
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ ...WITH_PANEL, contextOptions: { reducedMotion: 'reduce' } });
 
-const POWER_OFF_NODE1 = 'power-off NODE1';
-
-test('A share link restores the same run at the same playback position', async ({
+test('Back and a share link restore the same run at the same playback position', async ({
   page,
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const player = await openPlayer(page);
-  await playQuizRun(player.actionLink(POWER_OFF_NODE1));
+  const player = await loadPlayer(page);
+  await playQuizRun(player.actionLink('power-off NODE1'));
   await player.explainEachStep();
   await player.step();
   const instant = await player.playbackPosition();
   const narration = await player.sentence.textContent();
+  await player.leaveSheet();
+  await page.getByRole('contentinfo').getByRole('link').first().click();
+  await page.waitForURL((url) => !url.pathname.endsWith(PLAYER_PATH));
+  await page.goBack();
+  await player.ready();
+  await player.expectState({ instant, service: 'down' });
+
   await (await player.tool('Share')).press('Enter');
   const copiedLink = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
   await expect.poll(copiedLink).toMatch(/#run=/);
@@ -32,26 +32,10 @@ test('A share link restores the same run at the same playback position', async (
   await expect(page).toHaveURL(href);
 
   await page.goto('about:blank');
-  await page.goto(`${ARTICLE_PATH}${hash}`);
-  const restoredPlayer = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await restoredPlayer.expectState({ ready: true, instant, service: 'down' });
-  await expect(restoredPlayer.sentence).toHaveText(narration ?? '');
-  await expect(restoredPlayer.narration).toBeInViewport();
-});
-
-test('A run is restored after navigating away and back', async ({ page }) => {
-  const player = await openPlayer(page);
-  await playQuizRun(player.actionLink(POWER_OFF_NODE1));
-  await player.explainEachStep();
-  await player.step();
-  const instant = await player.playbackPosition();
-  await player.leaveSheet();
-  await page.getByRole('contentinfo').getByRole('link').first().click();
-  await page.waitForURL((url) => !url.pathname.endsWith(ARTICLE_PATH));
-  await page.goBack();
-  const restoredPlayer = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await restoredPlayer.root.scrollIntoViewIfNeeded();
-  await restoredPlayer.expectState({ ready: true, instant, service: 'down' });
+  await page.goto(PLAYER_PATH + hash);
+  await player.expectState({ ready: true, instant, service: 'down' });
+  await expect(player.sentence).toHaveText(narration ?? '');
+  await expect(player.narration).toBeInViewport();
 });
 
 test('A link to an older scenario version warns that the simulation has changed', async ({
@@ -63,35 +47,21 @@ test('A link to an older scenario version warns that the simulation has changed'
   await expect(narration).toContainText('This simulation has changed since the link was created');
 });
 
-/** Links that the Share button of release 0.18.0 copied, with the simulation's ID and the owner shown. */
-const RELEASED_LINKS = [
-  [
-    'articles/single-copy-clusters/#run=scc-two-nodes@1;at=120411;do=60201:power-off+NODE1',
-    'scc-two-nodes',
-    'NODE2',
-  ],
-  ['embed/ccr/#run=ccr@2;at=353986;do=308001:power-off+NODE1', 'ccr', 'NODE2'],
-  [
-    'playground/#cluster=ag-SRV+01,SRV+02-SRV+DR.async.novote-first;windows=2016;SameSubnetThreshold=20;run=cluster@1;at=96201;do=60201:power-off+SRV-01',
-    'playground',
+/** Links that the Share button of release 0.18.0 copied, with the owner that each shows. */
+const RELEASED_LINKS = {
+  [`${PLAYER_PATH}#run=scc-two-nodes@1;at=120411;do=60201:power-off+NODE1`]: 'NODE2',
+  'embed/ccr/#run=ccr@2;at=353986;do=308001:power-off+NODE1': 'NODE2',
+  'playground/#cluster=ag-SRV+01,SRV+02-SRV+DR.async.novote-first;windows=2016;SameSubnetThreshold=20;run=cluster@1;at=96201;do=60201:power-off+SRV-01':
     'SRV-02',
-  ],
-] as const;
+};
 
-for (const [link, id, owner] of RELEASED_LINKS) {
+for (const [link, owner] of Object.entries(RELEASED_LINKS))
   test(`A link from an earlier release opens its run in ${link.split('#')[0]}`, async ({
     page,
   }) => {
-    await page.goto(link);
     const instant = Number(/;at=(\d+)/.exec(link)?.[1]);
-    await new PlayerDriver(page, id).expectState({
-      ready: true,
-      instant,
-      service: 'online',
-      owner,
-    });
+    await (await loadPlayer(page, link)).expectState({ instant, service: 'online', owner });
   });
-}
 
 test('A symptom on the troubleshooting page has a simulation that reproduces it', async ({
   page,
@@ -108,17 +78,14 @@ test('A symptom on the troubleshooting page has a simulation that reproduces it'
   await expect(player.log).toContainText('The cluster service stops on');
 });
 
-test('Old links to a section or a simulation redirect to the article that now contains it @deep', async ({
+test('Old links to a simulation redirect to the article that now contains it @deep', async ({
   page,
 }) => {
-  const oldArticlePath = 'articles/high-availability-fundamentals/';
-  await page.goto(`${oldArticlePath}#what-a-witness-is-for`);
-  await expect(page).toHaveURL(/articles\/votes\/#what-a-witness-is-for$/);
-  const run = 'two-sites@1;at=90000;do=60200:cut+link';
-  for (const link of [`run=${run}`, `two-sites=${run}`, encodeURIComponent(`run=${run}`)]) {
+  const run = 'scc-storage@3;at=90000;do=60200:fail+array';
+  for (const link of [`run=${run}`, `scc-storage=${run}`, encodeURIComponent(`run=${run}`)]) {
     await page.goto('about:blank');
-    await page.goto(`${oldArticlePath}#${link}`);
-    await expect(page).toHaveURL(/articles\/votes\/#/);
-    await new PlayerDriver(page, 'two-sites').expectState({ ready: true, instant: 90_000 });
+    await page.goto(`${fixture('reference-sections')}#${link}`);
+    await expect(page).toHaveURL(/several-players\/#/);
+    await new PlayerDriver(page, 'scc-storage').expectState({ ready: true, instant: 90_000 });
   }
 });

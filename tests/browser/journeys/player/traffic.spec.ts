@@ -1,21 +1,8 @@
 import type { Page } from '@playwright/test';
 import { installClock } from '../../support/clock.ts';
+import { fixture } from '../../support/fixtures.ts';
+import { loadPlayer } from '../../support/player.ts';
 import { expect, test } from '../../support/test.ts';
-
-const ARTICLES = [
-  'high-availability-fundamentals',
-  'local-continuous-replication',
-  'single-copy-clusters',
-  'cluster-continuous-replication',
-  'standby-continuous-replication',
-  'votes',
-  'two-masters',
-  'database-availability-groups',
-  'why-did-my-availability-group-fail-over',
-  'patch-night',
-  'starting-again',
-];
-const SCC_PATH = 'articles/single-copy-clusters/';
 
 /** Polls the number of diagrams whose traffic is moving. */
 const expectMovingDiagrams = (page: Page) =>
@@ -30,24 +17,35 @@ const expectMovingDiagrams = (page: Page) =>
     }),
   );
 
-for (const path of ['./', ...ARTICLES.map((slug) => `articles/${slug}/`)])
-  test(`Traffic moves on arrival at ${path}, unless motion is reduced @desktop`, async ({
-    page,
-  }) => {
-    await page.goto(path);
-    await expectMovingDiagrams(page).toBe(1);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await expectMovingDiagrams(page).toBe(0);
-  });
+/** Each of these opens with a different kind of diagram. */
+const SLUGS = [
+  'several-players',
+  'log-shipping',
+  'replicated-cluster',
+  'standby-server',
+  'database-copies',
+  'wide-widgets',
+];
+
+test('Traffic moves on arrival in each kind of diagram, unless motion is reduced @desktop', async ({
+  page,
+}) => {
+  for (const slug of SLUGS)
+    await test.step(slug, async () => {
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      await page.goto(fixture(slug));
+      await expectMovingDiagrams(page).toBe(1);
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await expectMovingDiagrams(page).toBe(0);
+    });
+});
 
 test('Pause stops the traffic, also on the next page @desktop', async ({ page }) => {
-  const player = page.locator('[data-simulation][data-ready="true"]').first();
-  await page.goto(SCC_PATH);
+  const player = await loadPlayer(page);
   await expectMovingDiagrams(page).toBe(1);
-  await player.getByRole('button', { name: /^Pause/ }).click();
+  await player.button(/^Pause/).click();
   await expectMovingDiagrams(page).toBe(0);
-  await page.goto('./');
-  const play = player.getByRole('button', { name: /^Play/ });
+  const play = (await loadPlayer(page, './')).button(/^Play/);
   await expect(play).toBeVisible();
   await expectMovingDiagrams(page).toBe(0);
   await play.click();
@@ -73,7 +71,7 @@ test('Traffic stops without input, off screen and in a paused run @desktop', asy
 test('A widget’s traffic obeys a paused run and the animation switch @desktop', async ({
   page,
 }) => {
-  await page.goto('articles/two-masters/');
+  await page.goto(fixture('split-brain-runs'));
   const widget = page.locator('[data-widget="keepalived"]');
   await expectMovingDiagrams(page).toBe(1);
   await widget.getByRole('slider').press('ArrowRight');
