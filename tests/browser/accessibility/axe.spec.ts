@@ -1,11 +1,10 @@
 import { openPinnedPlayer, openSheetIfPinned } from '../support/pinned.ts';
 import { expectAccessible } from '../support/accessibility.ts';
-import { ARTICLE_PATH, FIRST_SIMULATION_ID, openPlayer } from '../support/player.ts';
+import { loadPlayer, PLAYER_PATH } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 import { WITH_PANEL } from '../support/windows.ts';
 
-test.use(WITH_PANEL);
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ ...WITH_PANEL, contextOptions: { reducedMotion: 'reduce' } });
 
 for (const colorScheme of ['light', 'dark'] as const) {
   const deepTag = colorScheme === 'light' ? '' : '@deep';
@@ -16,23 +15,23 @@ for (const colorScheme of ['light', 'dark'] as const) {
     test('an article is accessible at an ending, in the middle of a run and in its static fallback', async ({
       page,
     }) => {
-      const player = await openPlayer(page);
+      const player = await loadPlayer(page);
       await player.inlineAction('power-off NODE1').click();
       await player.expectEnding();
-      await expectAccessible(page, `#${FIRST_SIMULATION_ID}`);
+      await expectAccessible(page, `#${player.id}`);
       await player.explainEachStep();
       for (let step = 0; step < 3; step += 1) await player.step();
       await player.openActions();
-      await expectAccessible(page, `#${FIRST_SIMULATION_ID}`);
+      await expectAccessible(page, `#${player.id}`);
       await player.openEvents();
       await player.log.getByRole('button', { name: 'Why?' }).first().click();
       // Scroll to the top, because axe cannot measure contrast under the sticky status line.
       await player.root.evaluate((root) => root.closest('figure')?.scrollTo(0, 0));
-      await expectAccessible(page, `#${FIRST_SIMULATION_ID}`);
+      await expectAccessible(page, `#${player.id}`);
 
-      await page.goto(`${ARTICLE_PATH}#${FIRST_SIMULATION_ID}-story`);
-      await expect(page.locator(`.static-run:has(#${FIRST_SIMULATION_ID}-story)`)).toBeVisible();
-      await expectAccessible(page, `.static-run:has(#${FIRST_SIMULATION_ID}-story)`);
+      await page.goto(`${PLAYER_PATH}#${player.id}-story`);
+      await expect(page.locator(`.static-run:has(#${player.id}-story)`)).toBeVisible();
+      await expectAccessible(page, `.static-run:has(#${player.id}-story)`);
     });
 
     test('a pinned player is accessible at an ending, with its tray and in its sheet @phone', async ({
@@ -41,12 +40,12 @@ for (const colorScheme of ['light', 'dark'] as const) {
       const { player, action } = await openPinnedPlayer(page);
       await action.tap();
       await player.expectState({ owner: 'NODE2' });
-      await expectAccessible(page, `#${FIRST_SIMULATION_ID}`);
-      await player.root.locator('[data-opens=actions]').press('Enter');
+      await expectAccessible(page, `#${player.id}`);
+      await player.openTray();
       await expectAccessible(page, '.tray');
       await page.keyboard.press('Escape');
       await openSheetIfPinned(player.root);
-      await expectAccessible(page, `#${FIRST_SIMULATION_ID}`);
+      await expectAccessible(page, `#${player.id}`);
     });
   });
 }

@@ -1,20 +1,16 @@
-import { openPlayer } from '../support/player.ts';
+import { loadPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { forcedColors: 'active', reducedMotion: 'reduce' } });
 
 test('In forced-colours mode, status marks, borders and the focus outline stay visible @desktop', async ({
   page,
-}, info) => {
-  const player = await openPlayer(page);
+}) => {
+  const player = await loadPlayer(page);
   await player.actionLink('power-off NODE1').click();
   await expect(player.root.locator('.moment-marker').first()).not.toHaveCSS('stroke', 'none');
   await player.explainEachStep();
   await player.expectState({ service: 'down' });
-  await info.attach('forced-colours.png', {
-    body: await player.root.screenshot(),
-    contentType: 'image/png',
-  });
 
   const invisibleMarkCount = await player.root.evaluate((root) => {
     const canvas = getComputedStyle(root).backgroundColor;
@@ -27,10 +23,8 @@ test('In forced-colours mode, status marks, borders and the focus outline stay v
   });
   expect(invisibleMarkCount, 'marks that have the background colour').toBe(0);
   const textColour = await player.root.evaluate((root) => getComputedStyle(root).color);
-  await expect(player.root.locator('.server-title .glyph').first()).toHaveCSS(
-    'background-color',
-    textColour,
-  );
+  const glyph = player.root.locator('.server-title .glyph').first();
+  await expect(glyph).toHaveCSS('background-color', textColour);
   for (const [selector, edge] of [
     ['.disk-drive', 'border-top'],
     ['.disk-array', 'outline'],
@@ -42,10 +36,8 @@ test('In forced-colours mode, status marks, borders and the focus outline stay v
     await expect(element).not.toHaveCSS(`${edge}-width`, '0px');
   }
 
-  await expect(player.button('Play').locator('svg')).toHaveCSS(
-    'background-color',
-    'rgba(0, 0, 0, 0)',
-  );
+  const playIcon = player.button('Play').locator('svg');
+  await expect(playIcon).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
 
   const next = player.button('Next step');
   await next.focus();

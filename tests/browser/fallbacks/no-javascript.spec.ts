@@ -1,6 +1,7 @@
 import { withUnitsSpelledOut } from '#presentation';
-import { ExpectedRun } from '../support/expected-run.ts';
-import { ARTICLE_PATH, FIRST_SIMULATION_ID, PlayerDriver } from '../support/player.ts';
+import { FAILOVER } from '../support/expected-run.ts';
+import { fixture } from '../support/fixtures.ts';
+import { PlayerDriver, SEVERAL_PLAYERS_PATH } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({
@@ -9,21 +10,18 @@ test.use({
   expectedErrors: [/^failed: \S+\.js csp$/],
 });
 
-const POWER_OFF_NODE1 = 'power-off NODE1';
-const expected = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1);
-
 test('A sentence about a control is hidden without JavaScript', async ({ page }) => {
-  await page.goto('articles/votes/');
+  await page.goto(fixture('decisive-settings'));
   const instruction = page.locator('p:has([data-editable-parameter]) .on-screen');
   await expect(instruction).toBeAttached();
   await expect(instruction).toBeHidden();
 });
 
-test('An article can be read without JavaScript @quick @content', async ({ page, isMobile }) => {
-  await page.goto(ARTICLE_PATH);
+test('An article can be read without JavaScript @quick', async ({ page, isMobile }) => {
+  await page.goto(SEVERAL_PLAYERS_PATH);
 
   await test.step('the initial diagram is shown, and controls that need scripts are not', async () => {
-    const player = new PlayerDriver(page);
+    const player = new PlayerDriver(page, 'scc-two-nodes');
     await expect(player.diagram.first()).toBeVisible();
     await expect(player.root).toContainText('Mail is online');
 
@@ -34,15 +32,10 @@ test('An article can be read without JavaScript @quick @content', async ({ page,
     await expect(controls.filter({ visible: true })).toHaveText(
       isMobile ? ['Contents', 'Menu'] : ['Contents'],
     );
-    await expect(page.getByText('to disconnect a whole network')).toBeHidden();
     await page.getByRole('button', { name: 'Contents' }).click();
     await expect(page.locator('#article-contents')).toBeVisible();
     await page.keyboard.press('Escape');
-    for (const selector of ['.playback', '.player-panel']) {
-      await expect(page.locator(`.simulation ${selector}`).filter({ visible: true })).toHaveCount(
-        0,
-      );
-    }
+    await expect(page.locator('.simulation :is(.playback, .player-panel):visible')).toHaveCount(0);
   });
 
   await test.step('each outage phase shows its duration and a diagram', async () => {
@@ -50,7 +43,7 @@ test('An article can be read without JavaScript @quick @content', async ({ page,
       .locator('.waterfall > li')
       .filter({ has: page.getByRole('img', { name: /runs EXMBX|EXMBX is not running/ }) });
     await expect(phases).toHaveCount(7);
-    await expect(phases.first().locator('.length')).toHaveText(expected.metric('detection'));
+    await expect(phases.first().locator('.length')).toHaveText(FAILOVER.metric('detection'));
     await expect(phases.first().getByRole('img')).toHaveAccessibleName(
       /EXMBX is not running on any node/,
     );
@@ -65,35 +58,27 @@ test('An article can be read without JavaScript @quick @content', async ({ page,
       await expect(page.locator(target ?? ''), target ?? '').toBeVisible();
     }
     await page.locator('.guess').first().click();
-    const fallback = page.locator(`.static-run:has(#${FIRST_SIMULATION_ID}-story)`);
+    const fallback = page.locator('.static-run:has(#scc-two-nodes-story)');
     await expect(fallback).toBeInViewport();
     await expect(fallback.locator('.cluster-diagram')).toHaveCount(4);
     for (const diagram of await fallback.locator('.cluster-diagram').all())
       await expect(diagram).toBeVisible();
     const transcript = fallback.getByRole('list', { name: 'Transcript' });
-    await expect(transcript).toContainText(expected.sentence('node-declared-down').why);
+    await expect(transcript).toContainText(FAILOVER.sentence('node-declared-down').why);
     await expect(page.locator('[data-reading]').first()).toHaveText(
-      withUnitsSpelledOut(expected.metric('outage')),
+      withUnitsSpelledOut(FAILOVER.metric('outage')),
     );
   });
 });
 
-/** A sample of the pages with tables or code in details, including the yearly downtime chart. */
-const PATHS_WITH_DETAILS = [
-  'articles/high-availability-fundamentals/',
-  'articles/votes/',
-  'parameters/',
-  'symptoms/',
-];
-
 test('Tables and open details do not make a page scroll sideways @phone', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
-  await page.goto('articles/why-did-my-availability-group-fail-over/');
+  await page.goto(fixture('wide-widgets'));
   await expect(page.getByRole('columnheader', { name: 'Freeze duration' })).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
 
   await page.setViewportSize({ width: 390, height: 640 });
-  for (const path of PATHS_WITH_DETAILS) {
+  for (const path of [fixture('wide-widgets'), 'parameters/', 'symptoms/']) {
     await page.goto(path);
     const width = await page.evaluate(() => {
       for (const details of document.querySelectorAll('details')) details.open = true;

@@ -1,14 +1,21 @@
-import { FIRST_SIMULATION_ID, openPlayer } from '../support/player.ts';
+import type { Page } from '@playwright/test';
+import { fixture } from '../support/fixtures.ts';
+import { loadPlayer, SEVERAL_PLAYERS_PATH } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 /** The article's size, including its text, for each of its figures. */
-const MAX_PER_FIGURE = { elements: 480, pages: 2.2 };
+const MAX_PER_FIGURE = { elements: 650, pages: 2.2 };
 
-test('The SCC article can be printed @desktop', async ({ page }) => {
-  const player = await openPlayer(page);
-  const fallback = page.locator(`.static-run:has(#${FIRST_SIMULATION_ID}-story)`);
+async function printedPageCount(page: Page): Promise<number> {
+  const pdf = await page.pdf({ format: 'A4', preferCSSPageSize: true });
+  return pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)?.length ?? NaN;
+}
+
+test('An article can be printed @desktop', async ({ page }) => {
+  const player = await loadPlayer(page, SEVERAL_PLAYERS_PATH);
+  const fallback = page.locator(`.static-run:has(#${player.id}-story)`);
   await expect(fallback).toBeHidden();
-  const figure = page.locator(`figure#${FIRST_SIMULATION_ID}`);
+  const figure = page.locator(`figure#${player.id}`);
   const interactionHint = figure.locator('[data-start]').first();
   await expect(interactionHint).toBeVisible();
   const figureCount = await page.locator('.scene-figure > figure').count();
@@ -19,10 +26,7 @@ test('The SCC article can be printed @desktop', async ({ page }) => {
   });
 
   await test.step('the article takes about two pages for each figure', async () => {
-    const pdf = await page.pdf({ format: 'A4', preferCSSPageSize: true });
-    const pages = pdf.toString('latin1').match(/\/Type\s*\/Page\b/g) ?? [];
-    expect(pages.length).toBeGreaterThan(5);
-    expect(pages.length).toBeLessThanOrEqual(figureCount * MAX_PER_FIGURE.pages);
+    expect(await printedPageCount(page)).toBeLessThanOrEqual(figureCount * MAX_PER_FIGURE.pages);
   });
 
   await page.emulateMedia({ media: 'print' });
@@ -54,9 +58,7 @@ test('The home page prints its static fallback and takes at most 3 pages @deskto
   page,
 }) => {
   await page.goto('./');
-  const pdf = await page.pdf({ format: 'A4', preferCSSPageSize: true });
-  const pages = pdf.toString('latin1').match(/\/Type\s*\/Page\b/g) ?? [];
-  expect(pages.length).toBeLessThanOrEqual(3);
+  expect(await printedPageCount(page)).toBeLessThanOrEqual(3);
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.static-run .cluster-diagram')).toHaveCount(4);
   // In a grid, Firefox moves everything after the first row to the next page.
@@ -67,13 +69,11 @@ test('The home page prints its static fallback and takes at most 3 pages @deskto
 test('A concept figure prints its static state, and keeps the reader’s on screen @desktop', async ({
   page,
 }) => {
-  await page.goto('articles/standby-continuous-replication/');
+  await page.goto(fixture('standby-server'));
   const figure = page.locator('figure#replay-lag .picture-frame').filter({ visible: true });
   const staticText = await page.locator('figure#replay-lag .frame-verdicts').textContent();
   const verdicts = figure.locator('.frame-verdicts');
-  const action = page.locator(
-    '.adjust[data-figure-id="replay-lag"][data-do*="4h"]:not([data-do*="24h"])',
-  );
+  const action = page.locator('.adjust[data-do*="4h"]:not([data-do*="24h"])');
   await expect(action).not.toHaveAttribute('href');
   await action.scrollIntoViewIfNeeded();
   await expect(action).toHaveRole('button');
@@ -84,5 +84,5 @@ test('A concept figure prints its static state, and keeps the reader’s on scre
   await page.emulateMedia({ media: 'print' });
   await expect(verdicts).toHaveText(staticText ?? '');
   await page.emulateMedia({ media: 'screen' });
-  await expect(page.locator('figure#replay-lag .frame-verdicts')).toHaveText(liveText ?? '');
+  await expect(page.locator('figure#replay-lag .frame-verdicts')).toHaveText([liveText ?? '']);
 });

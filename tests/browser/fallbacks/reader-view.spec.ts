@@ -1,9 +1,9 @@
-// Passes every article to Readability, the library behind Firefox's Reader View.
+// Passes articles to Readability, the library behind Firefox's Reader View.
 import { readFileSync } from 'node:fs';
 import type { Readability } from '@mozilla/readability';
 import type { Page } from '@playwright/test';
-import { PUBLISHED_ARTICLES } from '../support/articles.ts';
-import { openPlayer } from '../support/player.ts';
+import { fixture } from '../support/fixtures.ts';
+import { loadPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 declare const window: Window & { Readability: typeof Readability };
@@ -28,14 +28,14 @@ async function missingFromReaderView(page: Page, blocks: readonly string[]): Pro
   return blocks.filter((block) => !kept.includes(withoutSpaces(block)));
 }
 
-for (const { slug } of PUBLISHED_ARTICLES) {
+for (const slug of ['several-players', 'standby-server']) {
   test(`reader view has every word of ${slug}, before and after hydration @desktop`, async ({
     page,
   }) => {
     const scripts = Promise.withResolvers<void>();
     await page.route('**/*.js', (route) => scripts.promise.then(() => route.continue()));
     await page.addInitScript(`${LIBRARY};window.Readability = Readability;`);
-    await page.goto(`articles/${slug}/`, { waitUntil: 'commit' });
+    await page.goto(fixture(slug), { waitUntil: 'commit' });
     await page.waitForFunction(() => document.readyState !== 'loading');
     const blocks = await page.evaluate(
       (selector) => [...document.querySelectorAll(selector)].map((block) => block.textContent),
@@ -54,14 +54,12 @@ for (const { slug } of PUBLISHED_ARTICLES) {
   });
 }
 
-for (const key of ['Enter', 'Space']) {
+for (const key of ['Enter', 'Space'])
   test(`an action in a sentence is a button that responds to ${key} @desktop`, async ({ page }) => {
-    const player = await openPlayer(page);
-    const action = page.locator(`.do[data-figure-id="${player.id}"]`).first();
+    const action = (await loadPlayer(page)).inlineAction('power-off NODE1');
     await expect(action).toHaveRole('button');
     await action.press(key);
     await expect(action).toContainClass('done');
     await expect(action).toBeFocused();
     await expect(action).toBeInViewport();
   });
-}

@@ -1,27 +1,23 @@
+import { FAILOVER } from '../support/expected-run.ts';
+import { loadPlayer } from '../support/player.ts';
 import { openPinnedPlayer } from '../support/pinned.ts';
-import { ExpectedRun } from '../support/expected-run.ts';
-import { FIRST_SIMULATION_ID, openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 import { WITH_PANEL } from '../support/windows.ts';
 
-test.use(WITH_PANEL);
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
-
-const POWER_OFF_NODE1 = 'power-off NODE1';
-const expected = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1);
+test.use({ ...WITH_PANEL, contextOptions: { reducedMotion: 'reduce' } });
 
 test('With reduced motion the player shows all key moments and the ending at once, and steps without animation', async ({
   page,
 }) => {
-  const player = await openPlayer(page);
+  const player = await loadPlayer(page);
   await player.revealControls();
   await player.mainButton.click();
-  expect(await player.playbackPosition()).toBe(expected.end);
+  expect(await player.playbackPosition()).toBe(FAILOVER.end);
   await player.expectEnding('restored');
-  await expect(player.moments).toContainText(expected.keyMoments.map(({ headline }) => headline));
+  await expect(player.moments).toContainText(FAILOVER.keyMoments.map(({ headline }) => headline));
   expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
 
-  const { captions } = expected.narratedRun.timeline;
+  const { captions } = FAILOVER.narratedRun.timeline;
   for (const [index, { text }] of captions.entries()) {
     await player.button(index === 0 ? 'Replay' : 'Next step').press('Enter');
     await expect(player.sentence).toHaveText(`${text} Why?`);
@@ -33,6 +29,6 @@ test('With reduced motion the player shows all key moments and the ending at onc
 test('With reduced motion a pinned player shows the ending at once @phone', async ({ page }) => {
   const { player, action } = await openPinnedPlayer(page);
   await action.tap();
-  expect(await player.playbackPosition()).toBe(expected.end);
+  expect(await player.playbackPosition()).toBe(FAILOVER.end);
   expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
 });

@@ -1,6 +1,6 @@
 import { countDomMutations } from '../support/page-activity.ts';
 import { countRestyledElements } from '../support/restyled-elements.ts';
-import { openPlayerWithClockPaused } from '../support/player.ts';
+import { loadPausedPlayer, SEVERAL_PLAYERS_PATH } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 /** Re-rendering the whole player would cause well over 1,000 mutations. */
@@ -11,9 +11,9 @@ const MAX_RESTYLED_ELEMENTS = 80;
 
 test('Playback causes few DOM mutations, and each restyles few elements @desktop', async ({
   page,
-}, info) => {
+}) => {
   // A fake clock makes the number of frames independent of the machine's load.
-  const player = await openPlayerWithClockPaused(page);
+  const player = await loadPausedPlayer(page, SEVERAL_PLAYERS_PATH);
   await countDomMutations(page, `[data-simulation="${player.id}"]`);
   await player.actionLink('power-off NODE1').click();
   await player.setPlaybackSpeed(5);
@@ -24,8 +24,6 @@ test('Playback causes few DOM mutations, and each restyles few elements @desktop
   const average = mutationCounts.reduce((sum, count) => sum + count, 0) / mutationCounts.length;
   const peak = Math.max(...mutationCounts);
   const summary = `${mutationCounts.length} frames, ${average.toFixed(1)} mutations each, peak ${peak}`;
-  info.annotations.push({ type: 'DOM mutations', description: summary });
-  process.stdout.write(`DOM mutations during playback: ${summary}.\n`);
   expect(mutationCounts.length).toBeGreaterThan(200);
   expect(average, summary).toBeLessThan(MAX_AVERAGE_MUTATIONS);
   expect(peak, summary).toBeLessThan(MAX_MUTATIONS_PER_FRAME);

@@ -1,55 +1,20 @@
 // Loads pages as a slow connection would. The HTML arrives in small pieces and the browser paints
 // after each, so the result does not depend on the speed of the machine. The fonts arrive last.
-import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
-import { createServer, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { join, resolve } from 'node:path';
-import { expect, test as base, type Page } from '@playwright/test';
-import { handleStaticRequest } from '../../../src/cli/serve/request-handler.ts';
+import { expect, test, type Page } from '@playwright/test';
+import { fixture } from '../support/fixtures.ts';
+import { stallPage } from '../support/stalled-page.ts';
 
-const SITE_FOLDER = resolve('dist');
 const PIECE_LENGTH = 4_000;
-const PATHS = [
-  '/',
-  '/articles/high-availability-fundamentals/',
-  '/articles/local-continuous-replication/',
-  '/articles/single-copy-clusters/',
-];
-
-interface SlowSite {
-  readonly origin: string;
-  /** The response to the request for the page. The test writes its body. */
-  readonly pageResponse: Promise<ServerResponse>;
-  readonly releaseFonts: () => void;
-}
 
 interface LayoutShift extends PerformanceEntry {
   readonly value: number;
   readonly sources: readonly { node: Node | null; previousRect: DOMRect; currentRect: DOMRect }[];
 }
 
-const test = base.extend<{ slowSite: SlowSite }>({
+test.use({
   // Headless Chromium on Linux rounds each letter's width to whole pixels, which changes the line breaks.
   launchOptions: ({ launchOptions }, use) =>
     use({ ...launchOptions, args: [...(launchOptions.args ?? []), '--font-render-hinting=none'] }),
-  async slowSite({ page }, use) {
-    const pageResponse = Promise.withResolvers<ServerResponse>();
-    const fonts = Promise.withResolvers<void>();
-    const server = createServer((request, response) => {
-      const sendFile = () => void handleStaticRequest(SITE_FOLDER, request, response);
-      if (request.url?.endsWith('/')) {
-        response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8' }).flushHeaders();
-        pageResponse.resolve(response);
-      } else if (request.url?.endsWith('.woff2')) void fonts.promise.then(sendFile);
-      else sendFile();
-    });
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    await use({ origin, pageResponse: pageResponse.promise, releaseFonts: fonts.resolve });
-    await page.close();
-    server.close().closeAllConnections();
-  },
 });
 
 /** A whole introduction would fit in one piece, so it is also cut at each sentence. */
@@ -82,37 +47,37 @@ function layoutShiftsOf(page: Page): Promise<{ value: number; moved: string[] }[
   });
 }
 
-for (const device of ['@phone', '@desktop']) {
-  for (const path of PATHS) {
-    test(`${path} shifts by less than 0.02 with slow HTML and late fonts ${device}`, async ({
-      page,
-      slowSite,
-    }) => {
-      const html = readFileSync(join(SITE_FOLDER, path, 'index.html'), 'utf8');
-      const navigation = page.goto(slowSite.origin + path, { waitUntil: 'commit' });
-      const response = await slowSite.pageResponse;
-      // The browser paints nothing until the body starts.
-      const bodyStart = html.indexOf('<body');
-      response.write(html.slice(0, bodyStart));
-      await navigation;
-      for (const piece of piecesOf(html.slice(bodyStart))) {
-        response.write(piece);
-        await waitForPaint(page);
-      }
-      response.end();
-      await page.waitForLoadState('domcontentloaded');
-      await expect(page.locator('[data-ready="true"]').first()).toBeAttached();
-      slowSite.releaseFonts();
-      await page.waitForLoadState('load');
-      await page.evaluate(async () => {
-        await document.fonts.ready;
-      });
+for (const [path, tags] of [
+  ['', '@phone'],
+  ['', '@desktop'],
+  [fixture('several-players'), '@phone'],
+  [fixture('several-players'), '@desktop'],
+  [fixture('log-shipping'), '@deep'],
+] as const)
+  test(`/${path} shifts by less than 0.02 with slow HTML and late fonts ${tags}`, async ({
+    page,
+  }) => {
+    const fonts = Promise.withResolvers<void>();
+    await page.route('**/*.woff2', (route) => fonts.promise.then(() => route.continue()));
+    using stalled = await stallPage(path);
+    // The browser paints nothing until the body starts.
+    const bodyStart = stalled.html.indexOf('<body');
+    stalled.sendThrough(stalled.html.slice(0, bodyStart));
+    await page.goto(stalled.origin + path, { waitUntil: 'commit' });
+    for (const piece of piecesOf(stalled.html.slice(bodyStart).trimEnd())) {
+      stalled.sendThrough(piece);
       await waitForPaint(page);
-
-      const shifts = await layoutShiftsOf(page);
-      const total = shifts.reduce((sum, { value }) => sum + value, 0);
-      test.info().annotations.push({ type: 'layout shift', description: total.toFixed(4) });
-      expect(total, JSON.stringify(shifts)).toBeLessThan(0.02);
+    }
+    await page.waitForLoadState('domcontentloaded');
+    await expect(page.locator('[data-ready="true"]').first()).toBeAttached();
+    fonts.resolve();
+    await page.waitForLoadState('load');
+    await page.evaluate(async () => {
+      await document.fonts.ready;
     });
-  }
-}
+    await waitForPaint(page);
+
+    const shifts = await layoutShiftsOf(page);
+    const total = shifts.reduce((sum, { value }) => sum + value, 0);
+    expect(total, JSON.stringify(shifts)).toBeLessThan(0.02);
+  });

@@ -1,7 +1,6 @@
 import type { Locator } from '@playwright/test';
+import { SEVERAL_PLAYERS_PATH } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
-
-const ARTICLE = 'articles/single-copy-clusters/';
 
 const isRendered = (target: Locator): Promise<boolean> =>
   target.evaluate((element) => element.checkVisibility({ contentVisibilityAuto: true }));
@@ -9,7 +8,7 @@ const isRendered = (target: Locator): Promise<boolean> =>
 test('A distant pinned picture is not rendered until it is printed or reached @phone', async ({
   page,
 }) => {
-  await page.goto(ARTICLE);
+  await page.goto(SEVERAL_PLAYERS_PATH);
   const picture = page.locator('[data-pinned] .diagram-area > .cluster-diagram').last();
   await expect.poll(() => isRendered(picture)).toBe(false);
 
@@ -22,7 +21,7 @@ test('A distant pinned picture is not rendered until it is printed or reached @p
 });
 
 test('A widget pauses its dots while it is off screen @phone', async ({ page }) => {
-  await page.goto(`${ARTICLE}#one-failure`);
+  await page.goto(`${SEVERAL_PLAYERS_PATH}#one-failure`);
   const dots = page.locator('#one-failure [data-animates="true"] .request-dots').first();
   await expect(dots).toHaveCSS('animation-play-state', 'running');
   await page.evaluate(() => window.scrollTo(0, 0));

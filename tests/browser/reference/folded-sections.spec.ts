@@ -1,17 +1,18 @@
 import type { Locator, Page } from '@playwright/test';
-import { ARTICLE_PATH } from '../support/player.ts';
+import { fixture } from '../support/fixtures.ts';
 import { expect, test } from '../support/test.ts';
 
-const SECTION = 'modern-equivalents';
+const PATH = fixture('reference-sections');
+const SECTION = 'zeppelins';
 
 const textOfSection = (page: Page): Locator => page.locator(`.fold:has(#${SECTION}) p`).first();
 
 test('Only folded rows follow the link to the next part, and the keyboard opens them', async ({
   page,
 }) => {
-  await page.goto(ARTICLE_PATH);
+  await page.goto(PATH);
   await expect(page.locator('.article-end ~ * .prose :is(p, li):visible')).toHaveCount(0);
-  await expect(page.locator('#requirements + p + .table')).toBeVisible();
+  await expect(page.locator('#requirements + p')).toBeVisible();
   await page.locator(`summary:has(#${SECTION})`).press('Enter');
   await expect(textOfSection(page)).toBeVisible();
   await page.reload();
@@ -25,26 +26,25 @@ for (const javaScriptEnabled of [true, false])
       expectedErrors: javaScriptEnabled ? [] : [/^failed: \S+\.js csp$/],
     });
 
-    for (const anchor of [SECTION, 'where-the-idea-lives-now'])
-      test(`#${anchor} opens its folded section`, async ({ page }) => {
-        await page.goto(`${ARTICLE_PATH}#${anchor}`);
-        await expect(textOfSection(page)).toBeInViewport();
-      });
-
-    test('folded sections are printed', async ({ page }) => {
-      await page.goto(ARTICLE_PATH);
+    test('a link opens a folded section, and printing opens them all', async ({ page }) => {
+      // The second anchor is the section's old name.
+      for (const anchor of [SECTION, 'airships']) {
+        await page.goto('about:blank');
+        await page.goto(`${PATH}#${anchor}`);
+        await expect(textOfSection(page), anchor).toBeInViewport();
+      }
       await page.emulateMedia({ media: 'print' });
-      await expect(textOfSection(page)).toBeVisible();
+      await expect(page.locator('.fold:has(h3) p').first()).toBeVisible();
       await expect(page.locator('.sources li').last()).toBeVisible();
     });
   });
 
 test('A search result opens its section, also after the reader has closed it', async ({ page }) => {
-  await page.goto(ARTICLE_PATH);
+  await page.goto(PATH);
   for (const visit of ['first', 'second']) {
     await page.getByRole('button', { name: 'Search' }).click();
-    await page.getByRole('searchbox').fill('SCC modern equivalents');
-    await page.locator(`dialog a[href$="${ARTICLE_PATH}#${SECTION}"]`).click();
+    await page.getByRole('searchbox').fill('zeppelins');
+    await page.locator(`dialog a[href$="#${SECTION}"]`).click();
     await expect(textOfSection(page), visit).toBeInViewport();
     await page.locator(`#${SECTION}`).click();
     await expect(textOfSection(page)).toBeHidden();
@@ -52,14 +52,16 @@ test('A search result opens its section, also after the reader has closed it', a
 });
 
 test('The browser finds text in a folded section', async ({ page }) => {
-  await page.goto(`${ARTICLE_PATH}#:~:text=Exchange%202010`);
+  await page.goto(`${PATH}#:~:text=airship%20appears`);
   await expect(textOfSection(page)).toBeInViewport();
 });
 
 test('The Contents menu opens a procedure in a folded section, and marks it only while it is open', async ({
   page,
 }) => {
-  await page.goto('articles/cluster-continuous-replication/');
+  // In a higher window, the page would end before the procedure reached the top.
+  await page.setViewportSize({ width: page.viewportSize()?.width ?? 0, height: 400 });
+  await page.goto(PATH);
   const menu = page.locator('#article-contents');
   const section = page.locator('.fold:has(h3)').first();
   const procedure = section.locator('h3').first();

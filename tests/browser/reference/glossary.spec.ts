@@ -1,16 +1,14 @@
-import { paragraphWithTerm } from '../support/paragraphs.ts';
+import { FIXTURE_SITE_PATH } from '../support/fixtures.ts';
 import { expect, test } from '../support/test.ts';
 
 test('A glossary entry links to the article section that uses the term', async ({ page }) => {
-  await page.goto('glossary/#arbitration');
-  const term = page.locator('#arbitration');
-  await term.getByRole('link', { name: /^Single copy clusters/ }).click();
-  await expect(page).toHaveURL(/\/articles\/single-copy-clusters\/#./);
-  const heading = paragraphWithTerm(page, 'arbitration').locator(
-    'xpath=preceding::*[self::h2 or self::h3][1]',
-  );
-  await expect(heading).toHaveId(new URL(page.url()).hash.slice(1));
-  await expect(heading).toBeInViewport();
+  await page.goto(`${FIXTURE_SITE_PATH}glossary/#arbitration`);
+  await page
+    .locator('#arbitration')
+    .getByRole('link', { name: /^Reference sections/ })
+    .click();
+  await expect(page).toHaveURL(/\/reference-sections\/#quorum-disk$/);
+  await expect(page.locator('#quorum-disk')).toBeInViewport();
 });
 
 test('The letters stay in view, and list the terms of the current letter @desktop', async ({
@@ -23,10 +21,7 @@ test('The letters stay in view, and list the terms of the current letter @deskto
   await expect(letters).toBeInViewport();
   await letters.locator('[href="#quorum-disk"]').press('Enter');
   await expect(page.locator('#quorum-disk')).toBeInViewport();
-});
-
-test('The letters stay in view at the last entry @desktop', async ({ page }) => {
   await page.goto('glossary/#witness');
   await expect(page.locator('#witness')).toBeInViewport();
-  await expect(page.locator('main .letters')).toBeInViewport({ ratio: 0.99 });
+  await expect(letters, 'at the last entry').toBeInViewport({ ratio: 0.99 });
 });

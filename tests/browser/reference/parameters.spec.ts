@@ -1,11 +1,12 @@
 import { PARAMETER_NAMES, PARAMETER_REGISTRY } from '#model/parameters';
 import { CONFIDENCE_LEVELS } from '#components/reference/parameter-confidence.ts';
 import { HEARTBEAT_SECONDS } from '../support/durations.ts';
+import { fixture } from '../support/fixtures.ts';
 import { expect, test } from '../support/test.ts';
 
 test('A reader looks up a parameter from an article', async ({ page }) => {
   await test.step('the parameter links to its row in the parameter reference', async () => {
-    await page.goto('articles/single-copy-clusters/');
+    await page.goto(fixture('reference-sections'));
     await page.locator('a.parameter').first().click();
     await expect(page).toHaveURL(/\/parameters\/#heartbeatPeriod$/);
     await expect(page.locator('#heartbeatPeriod')).toBeInViewport();
@@ -33,9 +34,11 @@ test('A reader looks up a parameter from an article', async ({ page }) => {
     ]);
     await expect(page.locator('#retryPeriodOnFailure .value')).toHaveText('disabled');
 
-    const scenarioOverride = page.locator('#restartThreshold .change', { hasText: 'fundamentals' });
+    const scenarioOverride = page.locator('#restartThreshold .change', {
+      hasText: 'Reference sections',
+    });
     await expect(scenarioOverride).toContainText('has a simulation that sets this value to 0');
     await scenarioOverride.getByRole('link').first().click();
-    await expect(page).toHaveURL(/\/articles\/high-availability-fundamentals\/#one-server$/);
+    await expect(page).toHaveURL(/\/articles\/reference-sections\/#one-server$/);
   });
 });

@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { readGlossary, findTerm } from '#authoring';
 import { expectAccessible } from '../support/accessibility.ts';
 import { tabTo } from '../support/keyboard.ts';
@@ -8,23 +8,13 @@ const PAGE = 'authors/components/term/';
 
 const explanation = findTerm(readGlossary().terms, 'quorum disk')?.tip ?? '';
 
-/**
- * Returns locators for glossary terms. `disk` and `secondDiskLink` are differently worded links to
- * the "quorum disk" entry.
- */
-function termsOn(page: Page): {
-  disk: Locator;
-  secondDiskLink: Locator;
-  quorum: Locator;
-  tip: Locator;
-} {
-  return {
-    disk: page.getByRole('link', { name: 'one shared disk' }),
-    secondDiskLink: page.getByRole('link', { name: 'quorum disk', exact: true }),
-    quorum: page.getByRole('link', { name: 'quorum', exact: true }),
-    tip: page.getByRole('tooltip'),
-  };
-}
+/** `disk` and `secondDiskLink` are differently worded links to the "quorum disk" entry. */
+const termsOn = (page: Page) => ({
+  disk: page.getByRole('link', { name: 'one shared disk' }),
+  secondDiskLink: page.getByRole('link', { name: 'quorum disk', exact: true }),
+  quorum: page.getByRole('link', { name: 'quorum', exact: true }),
+  tip: page.getByRole('tooltip'),
+});
 
 test.beforeEach(async ({ page }) => {
   await page.goto(PAGE);
@@ -117,13 +107,7 @@ test('A tooltip causes no layout shift, fits the viewport, is accessible and has
   await disk.focus();
   await expect(tip).toBeVisible();
   expect(await measureLayout()).toEqual(before);
-  const box = await tip.boundingBox();
-  const viewport = page.viewportSize();
-  if (!box || !viewport) throw new Error('the tooltip or the viewport has no size');
-  expect(box.x).toBeGreaterThanOrEqual(0);
-  expect(box.x + box.width).toBeLessThanOrEqual(viewport.width);
-  expect(box.y).toBeGreaterThanOrEqual(0);
-  expect(box.y + box.height).toBeLessThanOrEqual(viewport.height);
+  await expect(tip).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
 
   await page.emulateMedia({ forcedColors: 'active' });

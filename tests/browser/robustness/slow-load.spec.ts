@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
-import { ARTICLE_PATH, PlayerDriver } from '../support/player.ts';
+import { fixture } from '../support/fixtures.ts';
+import { PlayerDriver, SEVERAL_PLAYERS_PATH } from '../support/player.ts';
 import { waitUntilStill } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -25,13 +26,15 @@ async function delayLoadEvent(page: Page): Promise<() => Promise<void>> {
 test('A reader who finds some text while a link to a figure loads stays there @desktop', async ({
   page,
 }) => {
+  // The text must be more than two windows away from the figure.
+  await page.setViewportSize({ width: 1280, height: 600 });
   const finishLoading = await delayLoadEvent(page);
-  await page.goto(`${ARTICLE_PATH}#scc-storage`, { waitUntil: 'domcontentloaded' });
+  await page.goto(`${SEVERAL_PLAYERS_PATH}#scc-storage`, { waitUntil: 'domcontentloaded' });
   await new PlayerDriver(page, 'scc-storage').expectState({ ready: true });
 
   // Like find-in-page, this scrolls without an input event.
-  const found = page.locator('.waterfall > li').first();
-  await found.evaluate((step) => step.scrollIntoView({ block: 'center' }));
+  const found = page.locator('.predict');
+  await found.evaluate((quiz) => quiz.scrollIntoView({ block: 'center' }));
   await expect(page.locator('#scc-storage')).toBeHidden();
   await finishLoading();
   await expect(found).toBeInViewport();
@@ -41,7 +44,7 @@ test('A linked figure keeps its quiz after the browser’s last jump to it @desk
   page,
 }) => {
   const finishLoading = await delayLoadEvent(page);
-  await page.goto('articles/two-masters/#sentinel', { waitUntil: 'domcontentloaded' });
+  await page.goto(`${fixture('split-brain-runs')}#sentinel`, { waitUntil: 'domcontentloaded' });
   const answer = page.locator('[data-widget="sentinel"][data-ready="true"] .guess').first();
   await expect(answer).toBeVisible();
   // If the fonts arrive late, this jump is long enough to count as reading on.

@@ -1,44 +1,13 @@
 // The first simulation hydrates while the rest of the article is still downloading.
-import { once } from 'node:events';
-import { createServer, get } from 'node:http';
-import { PassThrough } from 'node:stream';
-import type { AddressInfo } from 'node:net';
-import { ARTICLE_PATH, PlayerDriver, STEPS_SIMULATION_ID } from '../support/player.ts';
+import { PlayerDriver, SEVERAL_PLAYERS_PATH } from '../support/player.ts';
+import { stallPage, type StalledPage } from '../support/stalled-page.ts';
 import { expect, test as base } from '../support/test.ts';
 
-interface StalledArticle {
-  readonly origin: string;
-  /** Sends the HTML up to the end of the next occurrence of `text`. */
-  readonly sendThrough: (text: string) => void;
-}
-
-const SITE = `http://127.0.0.1:${process.env['SITE_PORT'] ?? 4329}`;
-
-const test = base.extend<{ stalledPath: string; stalled: StalledArticle }>({
-  stalledPath: [ARTICLE_PATH, { option: true }],
-  async stalled({ playwright, stalledPath }, use) {
-    const site = await playwright.request.newContext({ baseURL: SITE });
-    let html = await (await site.get(stalledPath)).text();
-    const article = new PassThrough();
-    const server = createServer(({ url = '' }, response) => {
-      if (url.endsWith(stalledPath)) article.pipe(response.setHeader('content-type', 'text/html'));
-      else
-        get(SITE + url, (file) =>
-          file.pipe(response.writeHead(file.statusCode ?? 502, file.headers)),
-        );
-    }).listen(0, '127.0.0.1');
-    await once(server, 'listening');
-    await use({
-      origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
-      sendThrough(text) {
-        expect(html).toContain(text);
-        const end = html.indexOf(text) + text.length;
-        article.write(html.slice(0, end));
-        html = html.slice(end);
-        if (text === '</html>') article.end(html);
-      },
-    });
-    server.close().closeAllConnections();
+const test = base.extend<{ stalledPath: string; stalled: StalledPage }>({
+  stalledPath: [SEVERAL_PLAYERS_PATH, { option: true }],
+  async stalled({ stalledPath }, use) {
+    using stalled = await stallPage(stalledPath);
+    await use(stalled);
   },
   baseURL: ({ stalled }, use) => use(stalled.origin),
 });
@@ -49,10 +18,10 @@ test('Action links and parameters that arrive after their simulation has hydrate
   page,
   stalled,
 }) => {
-  const player = new PlayerDriver(page, STEPS_SIMULATION_ID);
+  const player = new PlayerDriver(page, 'steps');
   stalled.sendThrough(`data-simulation="${player.id}"`);
   stalled.sendThrough('</figcaption>');
-  await page.goto(ARTICLE_PATH, { waitUntil: 'commit' });
+  await page.goto(SEVERAL_PLAYERS_PATH, { waitUntil: 'commit' });
   await player.inlineAction('power-off NODE1').press('Enter');
   await player.expectState({ ready: true });
 
@@ -71,7 +40,7 @@ test('Action links and parameters that arrive after their simulation has hydrate
 
 test('The stage and its text do not move while the HTML arrives', async ({ page, stalled }) => {
   stalled.sendThrough('class="predict"');
-  await page.goto(ARTICLE_PATH, { waitUntil: 'commit' });
+  await page.goto(SEVERAL_PLAYERS_PATH, { waitUntil: 'commit' });
   await expect(page.locator('h1')).toBeVisible();
   await page.evaluate(() =>
     Promise.allSettled([...document.fonts].map((font) => font.load())).then(() => 0),
@@ -96,7 +65,7 @@ test('The stage and its text do not move while the HTML arrives', async ({ page,
     ).toBeAttached();
     await paint();
   }
-  await new PlayerDriver(page).expectState({ ready: true });
+  await new PlayerDriver(page, 'scc-two-nodes').expectState({ ready: true });
   expect((await shifts.jsonValue()).reduce((sum, shift) => sum + shift, 0)).toBeLessThan(0.002);
 });
 
