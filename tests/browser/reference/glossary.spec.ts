@@ -2,9 +2,9 @@ import { FIXTURE_SITE_PATH } from '../support/fixtures.ts';
 import { expect, test } from '../support/test.ts';
 
 test('A glossary entry links to the article section that uses the term', async ({ page }) => {
-  await page.goto(`${FIXTURE_SITE_PATH}glossary/#arbitration`);
+  await page.goto(`${FIXTURE_SITE_PATH}glossary/#ballast`);
   await page
-    .locator('#arbitration')
+    .locator('#ballast')
     .getByRole('link', { name: /^Reference sections/ })
     .click();
   await expect(page).toHaveURL(/\/reference-sections\/#quorum-disk$/);
