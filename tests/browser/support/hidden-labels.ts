@@ -17,6 +17,7 @@ export function hiddenLabelsOf(root: Element, isForScreenReaders: ScreenReaderTe
     document.documentElement.toggleAttribute('data-has-hit-test');
   }
   const figure = root.closest('figure') ?? root;
+  const hadAttribute = figure.hasAttribute('data-hit-test');
   figure.toggleAttribute('data-hit-test', true);
 
   const isOpaque = ({ backgroundColor, opacity }: CSSStyleDeclaration): boolean =>
@@ -43,6 +44,8 @@ export function hiddenLabelsOf(root: Element, isForScreenReaders: ScreenReaderTe
       isScrolledAway(element.parentElement, x, y));
 
   const problemAt = (label: Element, x: number, y: number): string | undefined => {
+    // Finding only the topmost element is much faster than listing them all.
+    if (document.elementFromPoint(x, y) === label) return undefined;
     const stack = document.elementsFromPoint(x, y);
     if (stack.length === 0 || isScrolledAway(label, x, y)) return undefined;
     if (!stack.includes(label)) return 'is cut off';
@@ -73,7 +76,7 @@ export function hiddenLabelsOf(root: Element, isForScreenReaders: ScreenReaderTe
           if (problem) problems.add(`"${text}" ${problem}`);
         }
   }
-  figure.removeAttribute('data-hit-test');
+  figure.toggleAttribute('data-hit-test', hadAttribute);
   return [...problems];
 }
 

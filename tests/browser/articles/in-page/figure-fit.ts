@@ -2,13 +2,14 @@
 import { labelProblemsOf } from '../../support/diagram-labels.ts';
 import { hiddenLabelsOf } from '../../support/hidden-labels.ts';
 import { messageProblemsOf } from '../../support/panel.ts';
+import { pinnedFitProblemsOf } from '../../support/pinned-fit.ts';
 import { createScreenReaderTest } from '../../support/screen-reader-text.ts';
 import { loosePathsOf } from './loose-paths.ts';
 import { all, figureOf, isPinned, isVisible } from './page.ts';
-import { pinnedFitProblemsOf } from './pinned-fit.ts';
 
 const ROWS = '.status, .cluster-diagram, .panel-text, .main-action, .player-panel, .controls';
 const LAPTOP = { width: 1280, height: 900 };
+const LOWEST_STAGE_PX = 600;
 
 const isForScreenReaders = createScreenReaderTest();
 /** Many cues show the same drawing, and testing its labels is the slowest check. */
@@ -18,6 +19,8 @@ export function diagramProblemsOf(diagram: Element): string[] {
   const withheld = diagram.closest('[data-withheld]')?.getAttribute('data-withheld');
   const drawing = [diagram.clientWidth, diagram.clientHeight, withheld, diagram.outerHTML].join();
   if (soundDrawings.has(drawing)) return [];
+  // Otherwise each check would restyle the figure twice. The sweep uses no pointer.
+  diagram.closest('figure')?.toggleAttribute('data-hit-test', true);
   const checks = [labelProblemsOf, hiddenLabelsOf, loosePathsOf];
   const problems = checks.flatMap((check) => check(diagram, isForScreenReaders));
   if (problems.length === 0) soundDrawings.add(drawing);
@@ -54,7 +57,8 @@ export function figureProblemsOf(id: string): string[] {
   const figure = root?.matches('[popover]') ? root : root?.closest('figure');
   if (!root || !figure) return [`#${id} is missing`];
   // A figure that is too large to pin may scroll its diagram in a low window, and grow its panel in a narrow one.
-  const isLarge = !root.closest('[data-pinned]');
+  // So may any figure in a window that is too low for the stage.
+  const isLarge = !root.closest('[data-pinned]') || innerHeight < LOWEST_STAGE_PX;
   const mayScroll = isLarge && innerHeight < LAPTOP.height;
   const mayGrow = isLarge && innerWidth < LAPTOP.width;
   const exceptions = mayScroll ? '.explanation, .diagram-area, .cluster-diagram' : '.explanation';

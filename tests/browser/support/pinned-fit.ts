@@ -1,4 +1,4 @@
-import type { ScreenReaderTest } from '../../support/screen-reader-text.ts';
+import type { ScreenReaderTest } from './screen-reader-text.ts';
 
 /** Lists the ways in which a pinned figure is too large or its labels are too small. */
 export function pinnedFitProblemsOf(
