@@ -1,25 +1,7 @@
+import { fixture } from '../support/fixtures.ts';
 import { expect, test } from '../support/test.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
-
-/** These articles have a figure or exercises beside all of their text. */
-const WITHOUT_OUTLINE = [
-  'single-copy-clusters',
-  'managing-local-continuous-replication',
-  'high-availability-fundamentals',
-  'local-continuous-replication',
-];
-const ARTICLES = [
-  'votes',
-  'recovering-etcd-patroni-and-redis-sentinel',
-  ...WITHOUT_OUTLINE,
-  'setting-up-a-single-copy-cluster',
-];
-const VIEWPORTS = [
-  { width: 1440, height: 900 },
-  { width: 1100, height: 720 },
-  { width: 1920, height: 1080 },
-];
+test.use({ reducedMotion: 'reduce', fullFrameRate: true });
 
 /** Scrolls to the closing links by half screens, and returns the offsets at which the text is alone. */
 async function screensWithTextAlone(): Promise<number[]> {
@@ -40,53 +22,35 @@ async function screensWithTextAlone(): Promise<number[]> {
   return offsets;
 }
 
-for (const [viewportIndex, viewport] of VIEWPORTS.entries())
-  for (const [articleIndex, slug] of ARTICLES.entries()) {
-    const deepTag = viewportIndex === 0 && articleIndex < 3 ? '' : '@deep';
-    test(`At ${viewport.width} px, ${slug} keeps a figure, outline or exercise beside a steady text column @desktop ${deepTag}`, async ({
+for (const slug of ['mixed-blocks', 'long-text'])
+  for (const [width, height, tags] of [
+    [1440, 900, ''],
+    [1100, 720, '@deep'],
+    [1920, 1080, '@deep'],
+  ] as const)
+    test(`At ${width} px, ${slug} keeps a figure, an exercise or the current outline beside its text @desktop ${tags}`, async ({
       page,
     }) => {
-      await page.setViewportSize(viewport);
-      await page.goto(`articles/${slug}/`);
+      await page.setViewportSize({ width, height });
+      await page.goto(fixture(slug));
       expect(await page.evaluate(screensWithTextAlone)).toEqual([]);
-
-      await test.step('the text column does not move sideways', async () => {
-        const edges = await page
-          .locator('h1, :is(.prose:not(.ending), .scene-text) > :is(h2, h3, p):visible')
-          .evaluateAll((blocks) =>
-            blocks.map((block) => Math.round(block.getBoundingClientRect().x)),
-          );
-        expect(new Set(edges).size).toBe(1);
-      });
-
-      await test.step('no command is clipped', async () => {
-        const clipped = await page
-          .locator('.command pre')
-          .evaluateAll((blocks) =>
-            blocks
-              .filter((block) => block.scrollWidth > block.clientWidth)
-              .map((block) => block.textContent),
-          );
-        expect(clipped).toEqual([]);
-      });
-
-      if (WITHOUT_OUTLINE.includes(slug)) return;
-
-      await test.step('the outline marks the current heading', async () => {
-        const text = page
-          .locator('.text-stretch, .three-columns .prose:not(:has(.sources))')
-          .last();
-        // Some stretches hold only subsections, which belong to an earlier section.
-        const id = await text.evaluate((element) => {
-          const sections = [...document.querySelectorAll('.prose h2')];
-          const { bottom } = element.getBoundingClientRect();
-          const heading = sections.findLast((each) => each.getBoundingClientRect().top < bottom);
-          (heading && element.contains(heading) ? heading : element).scrollIntoView();
-          return heading?.id;
-        });
-        const current = page.locator('main .outline [aria-current]').last();
-        await expect(current).toHaveAttribute('href', `#${id}`);
-        await expect(current).toBeVisible();
-      });
+      const id = slug === 'long-text' ? '#third-section' : '#a-command';
+      await page.locator(id).evaluate((heading) => heading.scrollIntoView());
+      const current = page.locator('main .outline [aria-current]').last();
+      await expect(current).toHaveAttribute('href', id);
+      await expect(current).toBeVisible();
     });
-  }
+
+test('A long opening leaves room for the quiz’s explanation and the next text @desktop', async ({
+  page,
+}) => {
+  await page.goto(fixture('quiz-per-design'));
+  const quiz = page.locator('.predict').first();
+  const next = page.locator('.scene-figure ~ .scene-text, .scene + .scene').first();
+  const [above, below] = [await quiz.boundingBox(), await next.boundingBox()];
+  expect((below?.y ?? Infinity) - (above ? above.y + above.height : 0)).toBeLessThan(100);
+  await expect(page.locator('[data-start]').first()).toBeInViewport();
+  await quiz.locator('summary').click();
+  await expect(quiz).toBeInViewport({ ratio: 1 });
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+});

@@ -1,4 +1,4 @@
-import { ARTICLE_PATH } from '../support/player.ts';
+import { PLAYER_PATH } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 test('a late font replaces the fallback in regular and bold text', async ({ page }) => {
@@ -6,7 +6,7 @@ test('a late font replaces the fallback in regular and bold text', async ({ page
   await page.route('**/*.woff2', (route) => late.promise.then(() => route.continue()), {
     times: 1,
   });
-  await page.goto(ARTICLE_PATH, { waitUntil: 'domcontentloaded' });
+  await page.goto(PLAYER_PATH, { waitUntil: 'domcontentloaded' });
   await expect(page.locator('[data-ready="true"]').first()).toBeAttached();
   late.resolve();
   await page.evaluate(async () => {

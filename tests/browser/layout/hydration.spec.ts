@@ -1,5 +1,6 @@
 import { holdScripts } from '../support/delay-scripts.ts';
-import { ARTICLE_PATH, PlayerDriver } from '../support/player.ts';
+import { fixture } from '../support/fixtures.ts';
+import { PLAYER_PATH, PlayerDriver } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 for (const width of [320, 390, 1440]) {
@@ -10,7 +11,7 @@ for (const width of [320, 390, 1440]) {
   }) => {
     await page.setViewportSize({ width, height: 900 });
     const releaseScripts = await holdScripts(page);
-    await page.goto(ARTICLE_PATH);
+    await page.goto(PLAYER_PATH);
     const player = new PlayerDriver(page);
     const { id } = player;
     const heights = (selector: string): Promise<readonly number[]> =>
@@ -31,8 +32,8 @@ test('A later figure downloads at the first scroll, long before the reader arriv
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
   const hasDownloaded = (): boolean => requested.some((url) => url.includes('TakeoverFigure'));
-  await page.goto(ARTICLE_PATH);
-  await new PlayerDriver(page).expectState({ ready: true });
+  await page.goto(fixture('several-figures'));
+  await new PlayerDriver(page, 'steps').expectState({ ready: true });
   expect(hasDownloaded()).toBe(false);
   await page.mouse.wheel(0, 100);
   await expect.poll(hasDownloaded).toBe(true);
@@ -41,8 +42,8 @@ test('A later figure downloads at the first scroll, long before the reader arriv
 test('A parameter becomes a control even if its figure has never been in view @phone', async ({
   page,
 }) => {
-  await page.goto('articles/votes/');
-  const parameter = page.locator('.parameter[data-figure-id="three-nodes"][data-choices]');
+  await page.goto(fixture('tall-figures'));
+  const parameter = page.locator('.parameter[data-figure-id="two-sites"][data-choices]');
   await parameter.evaluate((link) => link.scrollIntoView());
   await expect(page.getByRole('combobox', { name: /heartbeats/i })).toBeInViewport();
 });

@@ -1,6 +1,8 @@
 import { finishedResults } from '../support/playground.ts';
 import { expect, test } from '../support/test.ts';
 
+test.use({ reducedMotion: 'reduce' });
+
 test('On a laptop, the playground shows its whole diagram, and its first result plays @desktop', async ({
   page,
 }) => {
@@ -29,8 +31,13 @@ test('On a phone, the diagram comes before the analysis, whose rows are conditio
   expect(diagram?.y).toBeLessThan(summary?.y ?? 0);
 });
 
-for (const cluster of ['dag-2-2-first', 'dag-2-2-third', 'ag-2-2-second', 'ag-2-2-third'])
-  test(`During a run, the diagram of ${cluster} fits a typical phone, and any phone shows its witness @phone`, async ({
+for (const [cluster, tags] of [
+  ['dag-2-2-first', ''],
+  ['dag-2-2-third', '@deep'],
+  ['ag-2-2-second', '@deep'],
+  ['ag-2-2-third', '@deep'],
+])
+  test(`During a run, the diagram of ${cluster} fits a typical phone, and any phone shows its witness @phone ${tags}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width: 390, height: 664 });

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { installClock } from '../support/clock.ts';
-import { ARTICLE_PATH } from '../support/player.ts';
+import { fixture } from '../support/fixtures.ts';
 import { expect, test } from '../support/test.ts';
 
 const topOf = (block: Locator): Promise<number> =>
@@ -23,7 +23,7 @@ test('rotating keeps the place in a browser without the scrollend event @phone',
   );
   await installClock(page);
   // A figure that hydrates can resize the page, which also saves the position. This article has none.
-  await page.goto('articles/recovering-etcd-patroni-and-redis-sentinel/');
+  await page.goto(fixture('long-text'));
   await page.waitForLoadState('networkidle');
   const heading = page.locator('.prose h2').nth(2);
   await heading.evaluate(async (element) => {
@@ -44,20 +44,15 @@ test('rotating keeps the place in a browser without the scrollend event @phone',
 });
 
 for (const device of ['@phone', '@desktop']) {
-  for (const [path, id] of [
-    [ARTICLE_PATH, 'summary'],
-    ['articles/high-availability-fundamentals/', 'why-average-downtime-is-misleading'],
-  ] as const) {
-    test(`reloading ${path} keeps the place ${device}`, async ({ page }) => {
-      await page.goto(path);
-      const heading = page.locator(`#${id}`);
-      await readDownTo(heading);
-      // Scroll anchoring hides an estimated height on some loads, so the cause is checked too.
-      for (const block of await page.locator('.table, .illustration').all())
-        await expect(block).toHaveCSS('content-visibility', 'visible');
-      const top = await topOf(heading);
-      await page.reload({ waitUntil: 'networkidle' });
-      await expect.poll(async () => Math.abs((await topOf(heading)) - top)).toBeLessThan(5);
-    });
-  }
+  test(`reloading keeps the place ${device}`, async ({ page }) => {
+    await page.goto(fixture('mixed-blocks'));
+    const heading = page.locator('#a-command');
+    await readDownTo(heading);
+    // Scroll anchoring hides an estimated height on some loads, so the cause is checked too.
+    for (const block of await page.locator('.table, .illustration').all())
+      await expect(block).toHaveCSS('content-visibility', 'visible');
+    const top = await topOf(heading);
+    await page.reload({ waitUntil: 'networkidle' });
+    await expect.poll(async () => Math.abs((await topOf(heading)) - top)).toBeLessThan(5);
+  });
 }

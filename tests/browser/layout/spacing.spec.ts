@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { fixture } from '../support/fixtures.ts';
 import { expect, test } from '../support/test.ts';
 
 // The Content Security Policy would block the injected user stylesheet.
@@ -62,7 +63,7 @@ async function expectTallLinks(page: Page): Promise<void> {
 }
 
 async function expectNumbersNextToUnits(page: Page): Promise<void> {
-  for (const width of [320, 347, 390]) {
+  for (const width of [320, 333, 347, 360, 375, 390]) {
     await page.setViewportSize({ width, height: 800 });
     const wrappedValues = await page
       .locator('.reading, .reading-fixed, .parameter')
@@ -91,7 +92,7 @@ const NO_CLIPPING = [
 for (const [path, ...checks] of [
   ['./', TALL_LINKS, NO_CLIPPING],
   ['symptoms/', TALL_LINKS, NO_CLIPPING],
-  ['articles/single-copy-clusters/', UNITS, NO_CLIPPING],
+  [fixture('mixed-blocks'), UNITS, NO_CLIPPING],
   ['parameters/', NO_CLIPPING],
   ['which-one/', TALL_LINKS],
   ['series/exchange-2007-high-availability/', TALL_LINKS],

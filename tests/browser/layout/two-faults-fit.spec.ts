@@ -1,4 +1,5 @@
 // The longest endings after two failures.
+import { fixture } from '../support/fixtures.ts';
 import { panelProblemsOf } from '../support/panel.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
@@ -7,10 +8,10 @@ import { SMALL_PHONE } from '../support/windows.ts';
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 for (const [article, id, failures, tag] of [
-  ['standby-continuous-replication', 'scr', ['purge-mailbox SG1', 'cut SERVER1.public'], ''],
-  ['standby-continuous-replication', 'scr', ['fail L', 'fail E-2'], '@deep'],
-  ['local-continuous-replication', 'lcr', ['stop-service replication', 'fail L'], '@deep'],
-  ['single-copy-clusters', 'scc-two-nodes', ['cut private', 'cut NODE1.public'], '@deep'],
+  ['tall-figures', 'scr', ['purge-mailbox SG1', 'cut SERVER1.public'], ''],
+  ['tall-figures', 'scr', ['fail L', 'fail E-2'], '@deep'],
+  ['log-shipping', 'lcr', ['stop-service replication', 'fail L'], '@deep'],
+  ['player-with-quiz', 'scc-two-nodes', ['cut private', 'cut NODE1.public'], '@deep'],
 ] as const)
   for (const [viewport, device] of [
     [SMALL_PHONE, '@phone'],
@@ -20,7 +21,7 @@ for (const [article, id, failures, tag] of [
       page,
     }) => {
       await page.setViewportSize(viewport);
-      await page.goto(`articles/${article}/#${id}`);
+      await page.goto(`${fixture(article)}#${id}`);
       const player = new PlayerDriver(page, id);
       await player.ready();
       for (const action of failures) {
@@ -66,14 +67,14 @@ const countLines = (element: Element): number => {
 };
 
 for (const [article, id, failures, ending] of [
-  ['single-copy-clusters', 'scc-two-nodes', ['cut private', 'cut NODE1.public'], 'restored'],
-  ['standby-continuous-replication', 'scr', ['fail L', 'fail E-2'], 'down'],
+  ['player-with-quiz', 'scc-two-nodes', ['cut private', 'cut NODE1.public'], 'restored'],
+  ['tall-figures', 'scr', ['fail L', 'fail E-2'], 'down'],
 ] as const)
   test(`In ${id}, a long ending keeps the timeline in place, its cause, and a button of two lines @desktop`, async ({
     page,
   }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
-    await page.goto(`articles/${article}/`);
+    await page.goto(fixture(article));
     const player = new PlayerDriver(page, id);
     await player.ready();
     const places = [];

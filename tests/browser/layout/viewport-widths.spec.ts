@@ -1,4 +1,4 @@
-import { FIRST_SIMULATION_ID, openPlayer, type PlayerDriver } from '../support/player.ts';
+import { loadPlayer, type PlayerDriver } from '../support/player.ts';
 import { expectNothingClipped, expectReadable, expectMinTargetSize } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
 import { openPinnedPlayer, openSheetIfPinned } from '../support/pinned.ts';
@@ -42,9 +42,9 @@ for (const width of [320, 390, 768, 1440, 2560]) {
   test(`At ${width} px text is readable and targets are large enough throughout a run ${deviceTag} ${deepTag}`, async ({
     page,
   }, { project }) => {
-    // A pinned diagram is scaled down, and `pinned-fit.spec.ts` has its limits.
+    // A pinned diagram is scaled down, and the sweep has its limits.
     await page.setViewportSize(width === LOW_PHONE.width ? LOW_PHONE : { width, height: 900 });
-    const player = await openPlayer(page);
+    const player = await loadPlayer(page);
     await openSheetIfPinned(player.root);
     for (const performStep of steps) {
       await performStep(player);
@@ -62,7 +62,7 @@ test('A pinned player has large enough controls at rest, at an ending and in its
   page,
 }) => {
   // The diagram's parts are scaled down with it, but the tray offers all their actions.
-  const controls = `#${FIRST_SIMULATION_ID} button:not(.cluster-diagram *), .do`;
+  const controls = '#scc-two-nodes button:not(.cluster-diagram *), .do';
   const { player, action } = await openPinnedPlayer(page);
   await expectMinTargetSize(page, MIN_TARGET_SIZE.phone, controls);
   await action.tap();
