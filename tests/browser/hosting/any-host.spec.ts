@@ -1,6 +1,6 @@
 // Tests an unmodified build on each kind of web server, at the root and under a base path.
 import type { Page } from '@playwright/test';
-import { ARTICLE_PATH, PlayerDriver } from '../support/player.ts';
+import { ARTICLE, expectFailover } from './support/article.ts';
 import { expect, test, type HostingSetup } from './support/site.ts';
 
 const setups: readonly HostingSetup[] = [
@@ -43,14 +43,10 @@ for (const setup of setups) {
     }) => {
       const { consoleMessages, requestedUrls } = recordBrowserActivity(page);
       await page.goto('./');
-      await page.getByRole('main').locator(`a[href$="${ARTICLE_PATH}"]`).first().click();
-      await expect(page).toHaveURL(site.address + ARTICLE_PATH);
+      await page.getByRole('main').locator(`a[href$="${ARTICLE}"]`).first().click();
+      await expect(page).toHaveURL(site.address + ARTICLE);
 
-      const player = new PlayerDriver(page);
-      await player.ready();
-      await player.actionLink('power-off NODE1').first().click();
-      await player.setPlaybackSpeed(30);
-      await player.expectState({ service: 'online', owner: 'NODE2' });
+      await expectFailover(page);
 
       const isFontLoaded = await page.evaluate(async () => {
         await document.fonts.ready;
@@ -60,11 +56,11 @@ for (const setup of setups) {
 
       await page.getByRole('button', { name: 'Search' }).click();
       const dialog = page.getByRole('dialog', { name: 'Search' });
-      await dialog.getByRole('searchbox').fill('failover step by step');
+      await dialog.getByRole('searchbox').fill('second simulation');
       const firstResult = dialog.getByRole('link').first();
-      await expect(firstResult).toContainText('Failover step by step');
+      await expect(firstResult).toContainText('Second simulation');
       await firstResult.click();
-      await expect(page).toHaveURL(`${site.address}${ARTICLE_PATH}#failover-step-by-step`);
+      await expect(page).toHaveURL(`${site.address}${ARTICLE}#second-simulation`);
       await expect(dialog).toBeHidden();
       expect(requestedUrls.filter((url) => !url.startsWith(site.address))).toEqual([]);
       expect(consoleMessages).toEqual([]);
@@ -94,7 +90,7 @@ for (const setup of setups) {
             Promise.all(scripts.map((script) => import(script.dataset['src'] ?? ''))),
           );
         await page.getByRole('button', { name: 'Search' }).click();
-        await page.getByRole('searchbox').fill('arbitration');
+        await page.getByRole('searchbox').fill('simulation');
         await expect(page.getByRole('dialog').getByRole('link').first()).toBeVisible();
         await page.keyboard.press('Escape');
         await home.click();

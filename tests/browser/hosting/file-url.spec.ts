@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { FIXTURE_SITE_FOLDER } from '../support/fixtures.ts';
 import { expect, test } from '../support/test.ts';
-import { ARTICLE_PATH, FIRST_SIMULATION_ID } from '../support/player.ts';
 
 // The browser logs an error for each script and font that it refuses to load from a file: URL.
 test.use({ expectedErrors: [/file:/] });
@@ -9,9 +9,11 @@ test.use({ expectedErrors: [/file:/] });
 test('A simulation opened from a file: URL explains why it cannot start @desktop', async ({
   page,
 }) => {
-  await page.goto(pathToFileURL(join('dist', ARTICLE_PATH, 'index.html')).href);
-  const figure = page.locator(`figure#${FIRST_SIMULATION_ID}`);
+  await page.goto(
+    pathToFileURL(join(FIXTURE_SITE_FOLDER, 'articles/player-with-quiz/index.html')).href,
+  );
+  const figure = page.locator('figure#scc-two-nodes');
   await expect(figure.getByRole('alert')).toContainText('Start a web server');
   await page.locator('.guess').first().click();
-  await expect(page.locator(`.static-run:has(#${FIRST_SIMULATION_ID}-story)`)).toBeVisible();
+  await expect(page.locator('.static-run:has(#scc-two-nodes-story)')).toBeVisible();
 });

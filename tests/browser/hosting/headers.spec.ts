@@ -4,6 +4,7 @@ import { get, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { cacheControlHeaderFor, SECURITY_HEADERS } from '#hosting/headers';
+import { ARTICLE } from './support/article.ts';
 import { expect, test, type HostingSetup } from './support/site.ts';
 
 const setups: readonly HostingSetup[] = [
@@ -28,13 +29,7 @@ for (const setup of setups) {
       const [script = ''] = readdirSync(join(site.folder, 'assets')).filter((name) =>
         name.endsWith('.js'),
       );
-      for (const path of [
-        '',
-        'articles/single-copy-clusters/',
-        `assets/${script}`,
-        'sw.js',
-        'no',
-      ]) {
+      for (const path of ['', ARTICLE, `assets/${script}`, 'sw.js', 'no']) {
         const headers = (await request.get(site.address + path)).headers();
         for (const [name, value] of Object.entries(SECURITY_HEADERS)) {
           expect(headers[name.toLowerCase()], `${name} of /${path}`).toBe(value);
@@ -60,7 +55,7 @@ for (const setup of setups) {
       // Apache always redirects to an absolute URL.
       const root = setup.server === 'apache' ? site.address : setup.path;
       expect(redirect.headers()['location']).toBe(`${root}archive/`);
-      const markdown = await request.get(`${site.address}articles/single-copy-clusters/index.md`);
+      const markdown = await request.get(`${site.address}${ARTICLE}index.md`);
       expect(markdown.headers()['content-type']).toBe('text/markdown; charset=utf-8');
       const plain = await request.get(`${site.address}llms.txt`);
       expect(plain.headers()['content-type']).toBe('text/plain; charset=utf-8');
@@ -78,8 +73,7 @@ for (const setup of setups.filter(({ server }) => server !== 'ours')) {
       request,
       site,
     }) => {
-      const article = 'articles/single-copy-clusters/';
-      for (const path of [article, `${article}index.md`, 'search.json', 'sw.js', 'feed.xml']) {
+      for (const path of [ARTICLE, `${ARTICLE}index.md`, 'search.json', 'sw.js', 'feed.xml']) {
         const headers = (await request.get(site.address + path)).headers();
         expect(headers['content-encoding'], path).toBe('gzip');
         const repeated = await request.get(site.address + path, {
@@ -103,9 +97,7 @@ test.describe("nginx alongside Debian's default site @desktop", () => {
   test('the web server serves the site for any Host header', async ({ site }) => {
     for (const host of ['127.0.0.1', 'example.org', 'mail']) {
       const response = await requestWithHeaders(site.address, { host });
-      expect(response.body, host).toContain(
-        '<title>Pull the Plug · Learn high availability with live simulations</title>',
-      );
+      expect(response.body, host).toContain('<title>Fixtures');
     }
   });
 

@@ -1,5 +1,6 @@
 // A browser enforces both the host's Content-Security-Policy header and the page's own policy.
-import { ARTICLE_PATH, openPlayer, PlayerDriver } from '../support/player.ts';
+import { dist } from '../../hosting/support/dist.ts';
+import { ARTICLE, expectFailover, playerIn } from './support/article.ts';
 import { documentedPolicy } from './support/nginx.ts';
 import { expect, test } from './support/site.ts';
 
@@ -15,9 +16,9 @@ test.describe('on a host that forbids inline scripts @desktop', () => {
     const violation = page.waitForEvent('console', (message) =>
       message.text().includes('script-src'),
     );
-    await page.goto(ARTICLE_PATH);
+    await page.goto(ARTICLE);
     await violation;
-    await expect(new PlayerDriver(page).root).toBeVisible();
+    await expect(playerIn(page).root).toBeVisible();
     expect(await page.evaluate(() => customElements.get('astro-island'))).toBeUndefined();
   });
 });
@@ -26,18 +27,21 @@ test.describe('on a host that forbids inline scripts @desktop', () => {
 test.describe('on a host with the policy from the hosting guide @desktop', () => {
   test.use({ setup: { server: 'a host with the documented policy', path: '/' } });
 
-  test('a simulation runs, and the log analyser reads a file in its worker', async ({
-    page,
-    request,
-    site,
-  }) => {
-    const headers = (await request.get(ARTICLE_PATH)).headers();
+  test('a simulation runs', async ({ page, request, site }) => {
+    const headers = (await request.get(ARTICLE)).headers();
     expect(headers['content-security-policy']).toBe(documentedPolicy(new URL(site.address).origin));
-    const player = await openPlayer(page);
-    await player.actionLink('power-off NODE1').first().click();
-    await player.setPlaybackSpeed(30);
-    await player.expectState({ service: 'online', owner: 'NODE2' });
+    await page.goto(ARTICLE);
+    await expectFailover(page);
+  });
+});
 
+test.describe('the log analyser on a host with the policy from the hosting guide @desktop', () => {
+  test.use({
+    setup: { server: 'a host with the documented policy', path: '/' },
+    builtFolder: dist,
+  });
+
+  test('it reads a file in its worker', async ({ page }) => {
     await page.goto('symptoms/');
     await page.locator('input[type="file"]').setInputFiles({
       name: 'system.txt',

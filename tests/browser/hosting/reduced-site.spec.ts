@@ -6,16 +6,20 @@ import { readSiteFiles } from '#hosting';
 import { brokenLinks } from '../../hosting/support/links.ts';
 import { readBuiltSite } from '../../hosting/support/site.ts';
 import { BUILD_TIMEOUT_MS, buildSiteWith, type BuiltSite } from '../support/build.ts';
-import { ARTICLE_PATH, FIRST_SIMULATION_ID } from '../support/player.ts';
+import { loadPlayer } from '../support/player.ts';
 import { pressTool } from '../support/tools.ts';
-import { waitForSimulation } from '../support/wait-for-simulation.ts';
 import { expect, test as base } from './support/site.ts';
 
-const KEPT = [
-  'high-availability-fundamentals',
-  'local-continuous-replication',
-  'single-copy-clusters',
+/** The owner's articles. The fourth part of their series is a draft, like every supplied article. */
+const PARTS = [
+  `<Years scenarios="scc-two-nodes" caption="A chart." />
+
+Read [part 4](/articles/part-4/). <span class="see-also">See [Compare designs](/which-one/).</span>`,
+  '<Simulation scenario="lcr" caption="Two copies." />\n\n## Exercise\n\n<Exercise name="loose-cable" />',
+  '<Simulation scenario="scc-two-nodes" caption="Two nodes." />\n\nNODE1 holds the <Term>quorum disk</Term>.',
+  '<Simulation scenario="ccr" caption="Two nodes with two copies." />',
 ];
+const KEPT = ['part-1', 'part-2', 'part-3'];
 const WITHDRAWN_SERIES = 'modern-clusters';
 const OMITTED_FOLDERS = [
   'playground',
@@ -36,8 +40,8 @@ const projectPath = (path: string): string =>
 
 function withDraftKey(path: string, text: string): string {
   if (path === `series/${WITHDRAWN_SERIES}.yaml`) return `${text}draft: true\n`;
-  const [, slug] = /^articles\/(.+)\.mdx$/.exec(path) ?? [];
-  const isWithdrawn = slug && !KEPT.includes(slug) && !text.includes(`series: ${WITHDRAWN_SERIES}`);
+  const isWithdrawn =
+    /^articles\/.+\.mdx$/.test(path) && !text.includes(`series: ${WITHDRAWN_SERIES}`);
   return isWithdrawn ? text.replace('---', '---\ndraft: true') : text;
 }
 
@@ -50,6 +54,13 @@ function reducedContent(): Record<string, string> {
         withDraftKey(path, String(bytes)),
       ]),
     ),
+    ...Object.fromEntries(
+      PARTS.map((text, index) => [
+        `content/articles/part-${index + 1}.mdx`,
+        `---\ntitle: Part\ndescription: A part.\ndate: 2001-01-01\nseries: own\npart: ${index + 1}\ndraft: ${index >= KEPT.length}\n---\n\n${text}\n`,
+      ]),
+    ),
+    'content/series/own.yaml': `title: Own\ndescription: A series.\nparts:\n${'  - { title: Part, description: A part. }\n'.repeat(PARTS.length)}`,
     'content/site.yaml': /omit: \[.*\]/.exec(guide)?.[0] ?? '',
   };
 }
@@ -78,9 +89,10 @@ function expectNothingOmitted({ folder, log }: BuiltSite): void {
   expect(articles).toEqual(KEPT);
   expect(paths.filter((path) => OMITTED_FILE.test(path))).toEqual([]);
 
-  const withdrawn = readdirSync(projectPath('content/articles'))
-    .map((name) => parse(name).name)
-    .filter((slug) => !KEPT.includes(slug));
+  const withdrawn = [
+    'part-4',
+    ...readdirSync(projectPath('content/articles')).map((name) => parse(name).name),
+  ];
   const omittedUrl = new RegExp(`(?:${[...OMITTED_FOLDERS, ...withdrawn].join('|')})/`);
   const urlsIn = (text: string): string[] =>
     text.replaceAll(/https?:\/\/(?!example\.org)[^\s"]+/g, '').match(omittedUrl) ?? [];
@@ -96,7 +108,7 @@ function expectNothingOmitted({ folder, log }: BuiltSite): void {
   expect(idsAt('/glossary/')).not.toContain('dac-mode');
   expect(idsAt('/parameters/')).toContain('copyDurationPerLog');
   expect(idsAt('/parameters/')).not.toContain('leaseTimeout');
-  expect(log).toMatch(/\.mdx:\d+: \/articles\/cluster-continuous-replication\//);
+  expect(log).toMatch(/\.mdx:\d+: \/articles\/part-4\//);
 }
 
 test('An owner publishes only three articles @desktop', async ({ page, build }) => {
@@ -108,29 +120,26 @@ test('An owner publishes only three articles @desktop', async ({ page, build }) 
     await expect(page.locator('.series-path > li')).toHaveCount(KEPT.length);
     await expect(page.locator('.tool-cards')).toHaveCount(0);
     await expect(page.getByRole('banner')).not.toContainText(/Playground|Compare|Troubleshoot/);
-    await page.goto(ARTICLE_PATH);
+    await page.goto('articles/part-3/');
     await expect(page.locator('.eyebrow')).toContainText('3 of 3');
     await expect(page.locator('.next-part')).toHaveCount(0);
   });
 
   await test.step('a simulation can be embedded, but not opened in the playground', async () => {
-    await waitForSimulation(page, FIRST_SIMULATION_ID);
-    const player = page.locator(`[data-simulation="${FIRST_SIMULATION_ID}"]`);
+    const { root: player } = await loadPlayer(page, 'articles/part-3/');
     await pressTool(player, 'Share');
     await expect(player.locator('.embed-code')).toBeVisible();
     await expect(player.locator('.share-links > a')).toHaveCount(0);
   });
 
   await test.step('an exercise’s review has no replay', async () => {
-    await page.goto(
-      'articles/local-continuous-replication/#exercise-the-database-will-not-mount-1=activate;review',
-    );
+    await page.goto('articles/part-2/#exercise-the-database-will-not-mount-1=activate;review');
     await expect(page.locator('.exercise-links')).toBeVisible();
     await expect(page.locator('.exercise-links [href*=playground]')).toHaveCount(0);
   });
 
   await test.step('a failure in the yearly chart has no link', async () => {
-    await page.goto('articles/high-availability-fundamentals/#years');
+    await page.goto('articles/part-1/#years');
     await expect(page.locator('.year-timeline [role=img]').first()).toBeAttached();
     await expect(page.locator('.year-timeline [href]')).toHaveCount(0);
   });

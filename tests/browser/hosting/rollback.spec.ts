@@ -4,8 +4,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { handleStaticRequest } from '../../../src/cli/serve/request-handler.ts';
 import { cacheRules } from '../../../src/hosting/headers.ts';
-import { dist } from '../../hosting/support/dist.ts';
-import { ARTICLE_PATH } from '../support/player.ts';
+import { FIXTURE_SITE_FOLDER } from '../support/fixtures.ts';
+import { ARTICLE } from './support/article.ts';
 import { expect, test as base } from '../support/test.ts';
 
 const test = base.extend<{ missing: Set<string> }>({
@@ -15,7 +15,7 @@ const test = base.extend<{ missing: Set<string> }>({
     const server = createServer((request, response) => {
       if (missing.has(/^\/assets\/(\w+)/.exec(request.url ?? '')?.[1] ?? ''))
         response.writeHead(404, { 'Cache-Control': cacheRules.immutable }).end();
-      else void handleStaticRequest(dist, request, response);
+      else void handleStaticRequest(FIXTURE_SITE_FOLDER, request, response);
     });
     await once(server.listen(0, '127.0.0.1'), 'listening');
     await use(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
@@ -26,7 +26,7 @@ const test = base.extend<{ missing: Set<string> }>({
 test.use({ serviceWorkers: 'allow', expectedErrors: [/assets\/|404/] });
 
 for (const [script, path] of [
-  ['player', ARTICLE_PATH],
+  ['player', ARTICLE],
   ['embed', 'embed/scc-two-nodes/'],
 ] as const)
   test(`a simulation runs once a rollback has restored the ${script} script @desktop`, async ({
@@ -62,7 +62,7 @@ test('offline reading works once a rollback has restored a script @desktop', asy
   await page.goto('robots.txt');
   const cacheTheError = (url: string) =>
     page.evaluate(async (each) => (await fetch(each)).text(), url);
-  const html = await (await page.request.get(ARTICLE_PATH)).text();
+  const html = await (await page.request.get(ARTICLE)).text();
   await cacheTheError(/assets\/player\.[\w-]+\.js/.exec(html)?.[0] ?? '');
   missing.clear();
   const install = () =>

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
-import { ARTICLE_PATH, FIRST_SIMULATION_ID } from '../support/player.ts';
-import { waitForSimulation } from '../support/wait-for-simulation.ts';
+import { fixture } from '../support/fixtures.ts';
+import { loadPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 /** A short page, for tests that do not depend on the content of the page. */
@@ -11,7 +11,7 @@ const dialogOf = (page: Page): Locator => page.getByRole('dialog', { name: 'Sear
 const resultLinks = (page: Page): Locator => dialogOf(page).getByRole('link');
 
 test('search can be operated entirely by keyboard @desktop', async ({ page }) => {
-  await page.goto(ARTICLE_PATH);
+  await page.goto(SHORT_PAGE);
   const field = dialogOf(page).getByRole('searchbox');
   const button = page.getByRole('button', { name: 'Search' });
   await button.focus();
@@ -44,8 +44,7 @@ test('a reader searches from an article', async ({ page }) => {
   await test.step('search loads on first use and announces the number of results', async () => {
     const requestedUrls: string[] = [];
     page.on('request', (request) => requestedUrls.push(request.url()));
-    await page.goto(ARTICLE_PATH);
-    await waitForSimulation(page, FIRST_SIMULATION_ID);
+    await loadPlayer(page, fixture('mixed-blocks'));
     const searchRequests = (): string[] =>
       requestedUrls.filter((url) => /SearchDialog|search\.json/.test(url));
     expect(searchRequests()).toEqual([]);
@@ -53,11 +52,11 @@ test('a reader searches from an article', async ({ page }) => {
     await expect.poll(searchRequests).toHaveLength(2);
 
     const status = dialogOf(page).getByRole('status');
-    await dialogOf(page).getByRole('searchbox').fill('quorum');
+    await dialogOf(page).getByRole('searchbox').fill('section');
     await expect(status).toHaveText(/^\d+ results/);
-    await dialogOf(page).getByRole('searchbox').fill('quorrum');
-    await expect(status).toHaveText(/^\d+ results for “quorum”/);
-    await dialogOf(page).getByRole('searchbox').fill('quorum zebra');
+    await dialogOf(page).getByRole('searchbox').fill('secction');
+    await expect(status).toHaveText(/^\d+ results for “section”/);
+    await dialogOf(page).getByRole('searchbox').fill('section zebra');
     await expect(status).toHaveText(/^\d+ partial matches/);
     await dialogOf(page).getByRole('searchbox').fill('zebra');
     await expect(status).toHaveText(/^No results\./);
@@ -66,18 +65,19 @@ test('a reader searches from an article', async ({ page }) => {
   });
 
   await test.step('a result shows the listed question that it matched', async () => {
-    await dialogOf(page).getByRole('searchbox').fill('can LCR lose mail');
-    await expect(resultLinks(page).first().locator('em')).toContainText('Can LCR lose email?');
+    await dialogOf(page).getByRole('searchbox').fill('do walruses sleep');
+    await expect(resultLinks(page).first().locator('em')).toContainText('Where do walruses sleep?');
   });
 
   await test.step('a result scrolls to its section, even on the current page', async () => {
-    await dialogOf(page).getByRole('searchbox').fill('failover step by step');
+    await dialogOf(page).getByRole('searchbox').fill('second simulation');
     await resultLinks(page).first().click();
     await expect(dialogOf(page)).toBeHidden();
-    await expect(page.getByRole('heading', { name: 'Failover step by step' })).toBeInViewport();
+    await expect(page.getByRole('heading', { name: 'Second simulation' })).toBeInViewport();
   });
 
   await test.step('a search without results suggests pages to start from', async () => {
+    await page.goto(SHORT_PAGE);
     await page.getByRole('button', { name: 'Search' }).click();
     await dialogOf(page).getByRole('searchbox').fill('zebra');
     await expect(dialogOf(page).getByRole('status')).toContainText('start from one of these pages');
@@ -112,7 +112,7 @@ test('the / shortcut can be disabled and does not interfere with typing @desktop
 });
 
 test('the search dialog is accessible with and without results @deep', async ({ page }) => {
-  await page.goto(ARTICLE_PATH);
+  await page.goto(SHORT_PAGE);
   await page.getByRole('button', { name: 'Search' }).click();
   await expect(dialogOf(page)).toBeVisible();
   await expectAccessible(page);

@@ -1,5 +1,5 @@
 // Tests hosts that do not add a trailing slash to URLs, which would break relative links.
-import { ARTICLE_PATH, PlayerDriver } from '../support/player.ts';
+import { ARTICLE, expectFailover } from './support/article.ts';
 import { expect, test, type HostingSetup } from './support/site.ts';
 
 const setups: readonly HostingSetup[] = ['/', '/a/b/'].flatMap((path) => [
@@ -23,26 +23,22 @@ for (const setup of setups) {
       page,
       site,
     }) => {
-      const section = '#failover-step-by-step';
-      await page.goto(`${ARTICLE_PATH.slice(0, -1)}?from=search${section}`);
-      await expect(page).toHaveURL(`${site.address}${ARTICLE_PATH}?from=search${section}`);
+      const section = '#second-simulation';
+      await page.goto(`${ARTICLE.slice(0, -1)}?from=search${section}`);
+      await expect(page).toHaveURL(`${site.address}${ARTICLE}?from=search${section}`);
       await expect(page.locator(section)).toBeInViewport();
 
-      const player = new PlayerDriver(page);
-      await player.ready();
-      await player.actionLink('power-off NODE1').first().click();
-      await player.setPlaybackSpeed(30);
-      await player.expectState({ service: 'online', owner: 'NODE2' });
+      await expectFailover(page);
 
       await page.getByRole('link', { name: 'Glossary' }).first().click();
       await expect(page).toHaveURL(`${site.address}glossary/`);
       await page.goBack();
-      await expect(page).toHaveURL(`${site.address}${ARTICLE_PATH}?from=search${section}`);
+      await expect(page).toHaveURL(`${site.address}${ARTICLE}?from=search${section}`);
     });
 
     test('an old URL without a trailing slash redirects to the new URL', async ({ page, site }) => {
-      await page.goto('tag/scc');
-      await expect(page).toHaveURL(`${site.address}tags/scc/`);
+      await page.goto('tag/block-layout');
+      await expect(page).toHaveURL(`${site.address}tags/block-layout/`);
     });
   });
 }

@@ -1,100 +1,70 @@
+import { fixture, FIXTURE_SITE_PATH } from '../support/fixtures.ts';
 import { expect, test } from '../support/test.ts';
 
-const article = '/articles/single-copy-clusters/';
+const ARTICLE_URL = new RegExp(`${fixture('mixed-blocks')}$`);
 
 test('A reader goes from a tag page to an article, and on to its category', async ({ page }) => {
-  await test.step('the tag page lists its posts, each with a uniquely named link', async () => {
-    await page.goto('/tags/scc/');
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Articles tagged SCC');
-    const cards = page.locator('article.card');
-    const names = await cards.getByRole('link', { name: 'Continue reading' }).allInnerTexts();
-    expect(names.length).toBe(await cards.count());
-    expect(new Set(names).size).toBe(names.length);
-    await cards.getByRole('link', { name: /^Continue reading ?: Single copy clusters/ }).click();
-    await expect(page).toHaveURL(new RegExp(`${article}$`));
-  });
-
-  await test.step('the article shows its position in the series, its tags and its category', async () => {
-    await expect(page.locator('.article-head')).toContainText('Part 3 of 5');
-    const foot = page.locator('.article-foot');
-    await expect(page.locator('.article-head')).toContainText('Applies to: Exchange Server 2007');
-    await expect(foot).toContainText('Last updated');
-    const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });
-    await expect(adjacentLinks.locator('[rel="prev"]')).toBeVisible();
-    await expect(foot.getByRole('link', { name: 'SCC', exact: true })).toHaveAttribute(
-      'href',
-      /\/tags\/scc\/$/,
-    );
-    await foot.getByRole('link', { name: 'Exchange Server', exact: true }).click();
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-      'Articles in the Exchange Server category',
-    );
-  });
-});
-
-test('The home page lists each article once, pictures each design and links to the series @desktop', async ({
-  page,
-}) => {
-  await page.goto('/');
-  const links = await page
-    .locator('.series-path a, .article-rows li a')
-    .evaluateAll((all) => all.map((link) => link.getAttribute('href')));
-  expect(new Set(links).size).toBe(links.length);
-  const pictures = page.locator('.series-path').getByRole('img');
-  await expect(pictures).toHaveCount(11);
-  await expect(pictures.nth(2)).toHaveAccessibleName(/^2 servers .* shared storage/);
-  await expect(page.locator('.series-path').nth(1).getByRole('listitem')).toHaveCount(6);
-
-  const parts = page.locator('.series-path > li');
-  await page.getByRole('link', { name: 'Exchange Server 2007 high availability' }).click();
-  await expect(page).toHaveURL(/\/series\/exchange-2007-high-availability\/$/);
-  await expect(parts).toHaveCount(5);
-  await expect(parts.nth(1).locator('.part-details a')).toHaveAttribute('href', /\/managing-local/);
-  await parts.nth(2).getByRole('link').first().click();
-  await expect(page).toHaveURL(new RegExp(`${article}$`));
-});
-
-test('Following the "next" links visits the articles of a series in order', async ({ page }) => {
-  await page.goto('/series/exchange-2007-high-availability/');
-  const titles = await page.locator('.series-path h2 a').allInnerTexts();
-  await page.getByRole('link', { name: 'Start with part 1' }).click();
+  await page.goto(`${FIXTURE_SITE_PATH}tags/block-layout/`);
   const heading = page.getByRole('heading', { level: 1 });
-  const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });
-  expect(titles.at(-1)).toMatch(/^Standby continuous replication/);
-  // Outside the deep suite, only the first link is followed.
-  for (const title of titles.slice(1, process.env['DEEP'] ? undefined : 2)) {
-    await adjacentLinks.locator('[rel="next"]').click();
-    await expect(heading).toContainText(title);
-  }
+  await expect(heading).toHaveText('Articles tagged Block layout');
+  await expect(page.locator('.card')).toContainText('Part 2');
+  await page.getByRole('link', { name: /^Continue reading ?: Mixed blocks/ }).click();
+  await expect(page).toHaveURL(ARTICLE_URL);
+  await expect(page.locator('.article-head')).toContainText('Part 2 of 2');
+  await expect(page.locator('.article-head')).toContainText('Applies to: Exchange Server 2007');
+  const foot = page.locator('.article-foot');
+  await expect(foot).toContainText('Last updated');
+  await expect(foot.getByRole('link', { name: 'Block layout' })).toHaveAttribute(
+    'href',
+    /\/tags\/block-layout\/$/,
+  );
+  await foot.getByRole('link', { name: 'Samples' }).click();
+  await expect(heading).toHaveText('Articles in the Samples category');
 });
 
-test('The Learn page introduces each article once, and leads to the exercises', async ({
-  page,
-}) => {
-  await page.goto('/archive/');
+test('A reader goes from the home page through a series in order', async ({ page }) => {
+  await page.goto(FIXTURE_SITE_PATH);
+  await page.getByRole('link', { name: 'Site tour', exact: true }).click();
+  await expect(page.locator('.series-path h2 a')).toHaveText(['Long text', 'Mixed blocks']);
+  await page.getByRole('link', { name: 'Start with part 1' }).click();
+  const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });
+  await adjacentLinks.locator('[rel="next"]').click();
+  await expect(page).toHaveURL(ARTICLE_URL);
+  await expect(adjacentLinks.locator('[rel="prev"]')).toBeVisible();
+});
+
+test('The site’s overviews list each article once, and lead to the exercises', async ({ page }) => {
   const linksIn = (selector: string): Promise<string[]> =>
     page
       .locator(selector)
       .evaluateAll((all: HTMLAnchorElement[]) => all.map(({ href }) => href).sort());
-  expect(await linksIn('.series-path a, .article-rows a')).toEqual(await linksIn('.year a'));
 
-  expect(await linksIn('.overview > h2 a')).toHaveLength(2);
+  await test.step('the home page has a picture of each part of a series', async () => {
+    await page.goto('./');
+    const links = await linksIn('.series-path a, .article-rows li a');
+    expect(new Set(links).size).toBe(links.length);
+    const pictures = page.locator('.series-path').getByRole('img', { name: /\w/ });
+    await expect(pictures).toHaveCount(await page.locator('.series-path > li').count());
+  });
 
-  const exercises = page.locator('.exercise-list a');
-  await expect(exercises).toHaveCount(5);
-  await exercises.last().click();
-  await expect(
-    page.locator('[data-exercise="accept-the-loss"] [data-step]').first(),
-  ).toBeInViewport();
-});
+  await test.step('a series page lists the companions of its parts', async () => {
+    await page.goto('series/exchange-2007-high-availability/');
+    await expect(page.locator('.series-path .part-details a').first()).toBeVisible();
+  });
 
-test('The archive lists articles by year, and links to tags and categories', async ({ page }) => {
-  await page.goto('/archive/');
-  const years = page.locator('.year');
-  await expect(years.getByRole('heading').first()).toHaveText(/^All articles from \d{4}$/);
-  await expect(years.getByRole('link', { name: /^Single copy clusters/ })).toBeVisible();
-  for (const name of ['Tags', 'Categories']) {
-    const links = page.getByRole('region', { name }).getByRole('link');
-    expect(await links.count(), name).toBeGreaterThan(0);
-  }
+  await test.step('the Learn page lists the articles by series and by year', async () => {
+    await page.goto('archive/');
+    expect(await linksIn('.series-path a, .article-rows a')).toEqual(await linksIn('.year a'));
+    await expect(page.locator('.overview > h2 a')).toHaveCount(
+      await page.locator('.series-path').count(),
+    );
+    await expect(page.locator('.year').getByRole('heading').first()).toHaveText(
+      /^All articles from \d{4}$/,
+    );
+    for (const name of ['Tags', 'Categories'])
+      await expect(page.getByRole('region', { name }).getByRole('link').first()).toBeVisible();
+  });
+
+  await page.locator('.exercise-list a').last().click();
+  await expect(page.locator('[data-exercise]:target [data-step]').first()).toBeInViewport();
 });

@@ -30,7 +30,7 @@ Before you read on, <Do action="cut private">cut the heartbeat</Do>.
 `,
 };
 
-// Outside the deep suite, many-posts.spec.ts checks that the site builds without the supplied content.
+// Outside the deep suite, owner-site.spec.ts checks that the site builds without the supplied content.
 test('Every page builds with only one article and one scenario @desktop @deep', async () => {
   test.setTimeout(BUILD_TIMEOUT_MS);
   const { folder, remove } = await buildSiteWith(minimalContent);

@@ -1,11 +1,11 @@
 // Links to an article's old anchors keep working through content/moved-anchors.yaml.
 import { setTimeout } from 'node:timers/promises';
-import { STEPS_SIMULATION_ID } from '../support/player.ts';
+import { fixture } from '../support/fixtures.ts';
 import { expect, test } from '../support/test.ts';
 
-const RENAMED = 'articles/single-copy-clusters/#where-the-seconds-went';
-const ON_ANOTHER_PAGE = 'articles/high-availability-fundamentals/#votes-4-second';
-const NEAR_THE_END = 'articles/single-copy-clusters/#footnote-label';
+const RENAMED = `${fixture('mixed-blocks')}#renamed`;
+const ON_ANOTHER_PAGE = `${fixture('mixed-blocks')}#moved`;
+const NEAR_THE_END = `${fixture('mixed-blocks')}#a-command`;
 const FONT_DELAY_MS = 900;
 
 for (const javaScriptEnabled of [true, false]) {
@@ -20,12 +20,10 @@ for (const javaScriptEnabled of [true, false]) {
       page,
     }) => {
       await page.goto(RENAMED);
-      const heading = page.getByRole('heading', { name: 'Failover step by step' });
+      const heading = page.getByRole('heading', { name: 'Second simulation' });
       await expect(heading).toBeInViewport({ ratio: 1 });
       // On a phone, the pinned figure covers more of the window than the header does.
-      const covers = page.locator(
-        `.site-header, [data-pinning] [data-pinned] #${STEPS_SIMULATION_ID}`,
-      );
+      const covers = page.locator('.site-header, [data-pinning] [data-pinned] #scc-storage');
       const gap = async (): Promise<number> => {
         const boxes = await covers.evaluateAll((all) =>
           all
@@ -52,7 +50,7 @@ for (const javaScriptEnabled of [true, false]) {
       await page.evaluate(async () => {
         await document.fonts.ready;
       });
-      const heading = page.locator('#footnote-label');
+      const heading = page.locator('#a-command');
       await expect(heading).toBeInViewport({ ratio: 1 });
       await expect.poll(async () => (await heading.boundingBox())?.y).toBeLessThan(100);
     });
@@ -64,7 +62,8 @@ for (const javaScriptEnabled of [true, false]) {
         await expect(link).toBeInViewport();
         await link.click();
       }
-      await expect(page).toHaveURL(/\/articles\/votes\/$/);
+      await expect(page).toHaveURL(/\/articles\/long-text\/#third-section$/);
+      await expect(page.locator('#third-section')).toBeInViewport();
     });
   });
 }

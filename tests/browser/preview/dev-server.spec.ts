@@ -6,9 +6,9 @@ import type { Page, Request } from '@playwright/test';
 import { startDevServer } from '../../authoring/support/dev-server.ts';
 import { DOCUMENTED_ISLAND } from '../../authoring/support/own-island.ts';
 import { copyProject } from '../../authoring/support/project-copy.ts';
+import { expect, test as base } from '../hosting/support/site.ts';
 import { expectDocumentedIslandToRun } from '../support/own-island.ts';
 import { PlayerDriver } from '../support/player.ts';
-import { expect, test as base } from '../support/test.ts';
 
 const ARTICLE_FILE = 'content/articles/sample.mdx';
 const articleWith = (word: string): string => `---
@@ -37,18 +37,15 @@ const test = base.extend<{ root: string }>({
   async root({}, use) {
     const root = copyProject();
     rmSync(join(root, 'content'), { recursive: true });
-    mkdirSync(join(root, 'content/articles'), { recursive: true });
+    for (const folder of ['articles', 'components', 'pages'])
+      mkdirSync(join(root, 'content', folder), { recursive: true });
     writeFileSync(join(root, ARTICLE_FILE), articleWith('first'));
-    mkdirSync(join(root, 'content/components'));
+    writeFileSync(join(root, 'content/pages/accessibility.md'), '---\ntitle: The source\n---\n');
     writeFileSync(join(root, 'content/site.yaml'), 'name: First name\n');
     await use(root);
   },
-  async baseURL({ root }, use) {
-    const { url, stop } = await startDevServer(root);
-    await use(url);
-    await stop();
-  },
 });
+test.use({ expectedErrors: [/ERR_CONNECTION_(?:REFUSED|RESET)/] });
 
 /** Returns the source file and line that a debugger shows for the first occurrence of `text`. */
 async function findInSourceMaps(page: Page, requests: readonly Request[], text: string) {
@@ -65,11 +62,26 @@ async function findInSourceMaps(page: Page, requests: readonly Request[], text: 
   return undefined;
 }
 
-test('The dev server reloads once for each save, and shows edits to articles and the model @desktop', async ({
+// Starting the server is most of the cost, so one test covers everything.
+test('The dev server replaces a preview, and follows each edit @desktop', async ({
   page,
   root,
+  site,
 }) => {
-  const player = new PlayerDriver(page);
+  await page.goto('accessibility/');
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  await site.stop();
+  await using cleanup = new AsyncDisposableStack();
+  cleanup.defer((await startDevServer(root, new URL(site.address).port)).stop);
+
+  await test.step('it removes the service worker of a build on the same port', async () => {
+    await page.reload();
+    await expect(page.locator('h1')).toHaveText('The source', { timeout: 120_000 });
+    await page.waitForFunction(() => !navigator.serviceWorker.controller);
+    await expect(page.locator('h1')).toHaveText('The source');
+  });
+
+  const player = new PlayerDriver(page, 'scc-two-nodes');
   let requests: Request[] = [];
   page.on('request', (request) => requests.push(request));
   const pageLoads = (): number =>
@@ -116,17 +128,14 @@ test('The dev server reloads once for each save, and shows edits to articles and
       line: sourceLines.findIndex((line) => line.includes(NEW_HEADLINE)),
     });
   });
-});
 
-test('The dev server runs a new island, searches, and survives a change of settings @desktop', async ({
-  page,
-  root,
-}) => {
   const read = async (path: string) => (await page.request.get(path)).text();
   const waitForText = (path: string, text: string) =>
     expect(async () => expect(await read(path)).toContain(text)).toPass();
 
   await test.step('articles still load after the settings are saved', async () => {
+    // The open article would reload while the server restarts.
+    await page.goto('about:blank');
     await waitForText('articles/sample/', 'First name');
     writeFileSync(join(root, 'content/site.yaml'), 'name: Second name\n');
     await waitForText('articles/sample/', 'Second name');
@@ -139,7 +148,7 @@ test('The dev server runs a new island, searches, and survives a change of setti
 
   await test.step('search finds an article', async () => {
     await page.getByRole('button', { name: 'Search' }).press('Enter');
-    await page.getByRole('searchbox').fill('first wording');
+    await page.getByRole('searchbox').fill('second wording');
     await expect(page.locator('dialog a[href$="/articles/sample/"]')).toBeVisible();
   });
 });

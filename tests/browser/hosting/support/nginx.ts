@@ -134,4 +134,4 @@ function mimeTypesPath(program: string): string {
 /** Redirects one page within the site, and one to another origin: this server under another name. */
 export const REDIRECT_TWO_PAGES = `
   rewrite ^/playground/$ /archive/ redirect;
-  rewrite ^/articles/local-continuous-replication/$ http://localhost:$server_port/ redirect;`;
+  rewrite ^/articles/long-text/$ http://localhost:$server_port/ redirect;`;

@@ -1,14 +1,12 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { FIXTURE_SITE_FOLDER } from '../../support/fixtures.ts';
 import { test as base } from '../../support/test.ts';
 import { startServer, type RunningServer, type HostingSetup } from './serve.ts';
 
 export type { HostingSetup };
 export { expect } from '../../support/test.ts';
-
-const dist: string = fileURLToPath(new URL('../../../../dist/', import.meta.url));
 
 /** A copy of the built site on a server of its own. */
 export interface HostedSite {
@@ -27,12 +25,12 @@ interface Fixtures {
 }
 
 /**
- * Extends `test` to serve a copy of the built site with service workers enabled. The `setup` option
+ * Extends `test` to serve a copy of `builtFolder` with service workers enabled. The `setup` option
  * selects the web server and base path.
  */
 export const test = base.extend<Fixtures>({
   setup: [{ server: 'ours', path: '/' }, { option: true }],
-  builtFolder: dist,
+  builtFolder: FIXTURE_SITE_FOLDER,
   serviceWorkers: 'allow',
   site: async ({ setup, builtFolder }, use) => {
     const root = mkdtempSync(join(tmpdir(), 'site-'));

@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test';
-import { FIRST_SIMULATION_ID, PlayerDriver } from '../../support/player.ts';
+import { loadPlayer } from '../../support/player.ts';
 import { downtimeShownIn } from '../../support/durations.ts';
 import { ExpectedRun } from '../../support/expected-run.ts';
 import { expect, test } from '../../support/test.ts';
@@ -19,9 +19,7 @@ const bottomOf = (element: Locator): Promise<number> =>
 test('Answering the opening quiz on a phone starts the outage, and the correct answer appears after recovery @phone', async ({
   page,
 }) => {
-  await page.goto('./');
-  const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await player.ready();
+  const player = await loadPlayer(page, './');
   await expect(player.root).toContainText('Mail is online');
   const button = player.button(GUESS);
   expect(await bottomOf(button)).toBeLessThanOrEqual(VISIBLE_HEIGHT);
@@ -77,9 +75,7 @@ test('Without a guess, the ending gives the downtime and links to the first arti
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: VISIBLE_HEIGHT });
-  await page.goto('./');
-  const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await player.ready();
+  const player = await loadPlayer(page, './');
   await page.evaluate(() => scrollTo(0, 0));
   await player.clickUntilVisible(player.mainButton, player.ending);
   await expect(player.sentence).toContainText(await downtimeShownIn(player.root));
@@ -96,9 +92,7 @@ test('Without a guess, the ending gives the downtime and links to the first arti
 test('A guess is pinned on the timeline until Reset, and points past its end if it is too long', async ({
   page,
 }) => {
-  await page.goto('./');
-  const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await player.ready();
+  const player = await loadPlayer(page, './');
   const pin = player.root.locator('.timeline-pin');
   for (const [guess, isMarked] of [
     [GUESS, 'true'],
@@ -113,9 +107,7 @@ test('A guess is pinned on the timeline until Reset, and points past its end if 
 });
 
 test('A guess is not compared with a later run', async ({ page }) => {
-  await page.goto('./');
-  const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await player.ready();
+  const player = await loadPlayer(page, './');
   await player.button(GUESS).press('Enter');
   await expect(player.root.locator('.quiz-answer')).toContainText(GUESS);
   await player.explainEachStep();
@@ -126,9 +118,7 @@ test('A guess is not compared with a later run', async ({ page }) => {
 });
 
 test('Powering off the passive node does not interrupt mail @desktop', async ({ page }) => {
-  await page.goto('./');
-  const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await player.ready();
+  const player = await loadPlayer(page, './');
   await player.diagram.locator('[data-plug][data-part="NODE2"]').dblclick();
   await player.expectEnding('tolerated');
   await expect(player.mainButton).toHaveAttribute('data-suggests', 'power-on NODE2');
@@ -149,9 +139,7 @@ for (const { part, fault, repair, ending, service } of [
   },
 ] as const)
   test(`Clicking a part of the diagram offers "${fault}" first, and plays it`, async ({ page }) => {
-    await page.goto('./');
-    const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
-    await player.ready();
+    const player = await loadPlayer(page, './');
     await player.part(part).click();
     const firstAction = player.partMenu.locator('[data-action]').first();
     await expect(firstAction).toHaveAttribute('data-action', fault);
@@ -164,9 +152,7 @@ for (const { part, fault, repair, ending, service } of [
 test('Keyboard focus is kept when the playback controls replace the quiz answers, and after a reset @desktop', async ({
   page,
 }) => {
-  await page.goto('./');
-  const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await player.ready();
+  const player = await loadPlayer(page, './');
   await player.button(GUESS).press('Enter');
   await expect(player.button('Replay')).toBeFocused();
   await player.button('Reset').press('Enter');
@@ -193,9 +179,7 @@ test('The tray shows every tile, and a tile brings the whole demo into view @pho
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: VISIBLE_HEIGHT });
-  await page.goto('./');
-  const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await player.ready();
+  const player = await loadPlayer(page, './');
   await page.evaluate(() => window.scrollTo(0, 150));
   await player.root.locator('[data-opens=actions]').tap();
   const lastTile = player.actions.locator('[data-action]').last();

@@ -1,10 +1,11 @@
 import type { Locator, Page } from '@playwright/test';
+import { fixture } from '../../support/fixtures.ts';
 import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const LCR = 'articles/local-continuous-replication/';
+const ARTICLE = fixture('mixed-blocks');
 
 const header = (page: Page): Locator => page.getByRole('banner');
 const tableOfContents = (page: Page): Locator =>
@@ -22,8 +23,10 @@ async function scrollHalfway(page: Page): Promise<void> {
 }
 
 async function checkPinnedSimulation(page: Page): Promise<void> {
-  await scrollToReadingLine(page.locator('.prose p:has([data-cue][data-figure-id="lcr"])').last());
-  const status = page.locator('[data-simulation="lcr"] > .status');
+  await scrollToReadingLine(
+    page.locator('.prose p:has([data-cue][data-figure-id="scc-storage"])').last(),
+  );
+  const status = page.locator('[data-simulation="scc-storage"] > .status');
   await expect(status).toBeInViewport();
   await expect.poll(() => topOf(status)).toBeGreaterThanOrEqual((await headerBottom(page)) - 1);
 }
@@ -57,7 +60,7 @@ async function checkTableOfContents(page: Page): Promise<void> {
 }
 
 test('The site header can be used halfway down an article @desktop', async ({ page }) => {
-  await page.goto(LCR);
+  await page.goto(ARTICLE);
   await test.step('a pinned simulation stays below the header', () => checkPinnedSimulation(page));
   await test.step('the table of contents marks the current section and scrolls a heading clear of the header', () =>
     checkTableOfContents(page));
@@ -65,7 +68,7 @@ test('The site header can be used halfway down an article @desktop', async ({ pa
   await test.step('the header links to every section of the site', async () => {
     await scrollHalfway(page);
     const links = header(page).getByRole('navigation', { name: 'Site' }).getByRole('link');
-    await expect(links).toHaveText(['Learn', 'Playground', 'Compare', 'Troubleshoot', 'Glossary']);
+    await expect(links).toHaveText(['Learn', 'Playground', 'Compare', 'Glossary']);
     await expect(links.first()).toHaveAttribute('aria-current', 'true');
     await expect(links.last()).toBeInViewport({ ratio: 1 });
     const before = await page.evaluate(() => scrollY);
@@ -73,18 +76,19 @@ test('The site header can be used halfway down an article @desktop', async ({ pa
     await page.keyboard.press('Tab');
     expect(await page.evaluate(() => scrollY), 'focus in the header does not scroll').toBe(before);
     await links.nth(3).click();
-    await expect(page).toHaveURL(/\/symptoms\/$/);
+    await expect(page).toHaveURL(/\/glossary\/$/);
     await expect(links.nth(3)).toHaveAttribute('aria-current', 'page');
   });
 });
 
 test('The site header can be used halfway down an article on a phone @phone', async ({ page }) => {
-  await page.goto(LCR);
+  await page.goto(ARTICLE);
   await test.step('the table of contents marks the current section and scrolls a heading clear of the header', () =>
     checkTableOfContents(page));
 
   await test.step('the table of contents is one scrolling list, which opens at the current section', async () => {
     await page.setViewportSize({ width: 390, height: 560 });
+    await page.goto(fixture('long-text'));
     await page
       .locator('.prose h2')
       .last()
@@ -121,23 +125,9 @@ for (const device of ['@desktop @deep', '@phone']) {
     await expect(start).toBeInViewport({ ratio: 1 });
     await expect(page.locator('.guess').first()).toBeInViewport({ ratio: 1 });
     await start.click();
-    await expect(page.locator('.article-head')).toContainText('Part 1 of 5');
+    await expect(page.locator('.article-head')).toContainText('Part 1 of');
   });
 }
-
-test('The LCR article is labelled as part 2 of the series on the home page, in lists and on its own page @deep', async ({
-  page,
-}) => {
-  for (const path of ['./', 'archive/', 'tags/lcr/']) {
-    await page.goto(path);
-    const card = page
-      .locator('.series-path > li, .card')
-      .filter({ has: page.locator(`a[href$="${LCR}"]`) });
-    await expect(card.last(), path).toContainText(/Part 2\D*LCR/);
-  }
-  await page.goto(LCR);
-  await expect(page.locator('.article-head')).toContainText('Part 2 of 5');
-});
 
 test('A query typed on the home page opens the troubleshooting page, which falls back to site search', async ({
   page,
@@ -145,6 +135,9 @@ test('A query typed on the home page opens the troubleshooting page, which falls
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url().replace(/#.*/, '')));
   await page.goto('./');
+  await expect(
+    header(page).getByRole('link', { name: 'Troubleshoot', includeHidden: true }),
+  ).toBeAttached();
   await page.getByLabel('Event ID, error number or symptom').fill('transport dumpster');
   await page.getByRole('button', { name: 'Look up' }).click();
   const field = page.getByLabel('Event ID, symptom or log entries');
@@ -169,10 +162,10 @@ test.describe('Without JavaScript', () => {
   test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
 
   test('the table of contents and the site menu can still be opened @phone', async ({ page }) => {
-    await page.goto(LCR);
+    await page.goto(ARTICLE);
     await header(page).getByRole('button', { name: 'Contents' }).tap();
-    await header(page).locator('[data-number="3"]').tap();
-    await expect(page).toHaveURL(/\/single-copy-clusters\/$/);
+    await header(page).locator('[data-number="1"]').tap();
+    await expect(page).toHaveURL(/\/long-text\/$/);
     await header(page).getByRole('button', { name: 'Menu' }).tap();
     await header(page).getByRole('link', { name: 'Learn' }).tap();
     await expect(page).toHaveURL(/\/archive\/$/);

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { expectAccessible } from '../../support/accessibility.ts';
 import { tabTo } from '../../support/keyboard.ts';
 import { expectUsable } from '../../support/layout.ts';
-import { openPlayer, PlayerDriver } from '../../support/player.ts';
+import { loadPlayer, PlayerDriver } from '../../support/player.ts';
 import {
   chooseDesign,
   finishedResults,
@@ -176,7 +176,7 @@ test('An article’s run opens in the playground, where its thresholds can chang
 }) => {
   const requestedUrls: string[] = [];
   page.on('request', (request) => requestedUrls.push(request.url()));
-  const articlePlayer = await openPlayer(page);
+  const articlePlayer = await loadPlayer(page);
   await articlePlayer.actionLink('power-off NODE1').click();
   await articlePlayer.slider.press('End');
   await articlePlayer.expectState({ owner: 'NODE2' });

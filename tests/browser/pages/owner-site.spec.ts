@@ -1,11 +1,6 @@
 import { expect } from '../support/test.ts';
-import {
-  ARABIC_POST_NUMBER,
-  POST_COUNT,
-  SITE_NAME,
-  siteUrl,
-  test,
-} from './support/fixture-site.ts';
+import { ARABIC_POST_NUMBER, POST_COUNT, SITE_NAME, siteUrl, test } from './support/owner-site.ts';
+import { TYPED_PAGES } from './support/typed-content.ts';
 import { listSiteFiles, readSiteFile } from './support/site.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';
@@ -97,9 +92,9 @@ test('An article with one custom scenario has its sources after the text and a p
 
 test('With SITE_URL set, page metadata, the sitemap and the feeds use absolute URLs @desktop', async ({
   page,
-  fixtureSite,
+  ownerSite,
 }) => {
-  const { folder } = fixtureSite;
+  const { folder } = ownerSite;
   const pages = listSiteFiles(folder).filter((file) => file.endsWith('/index.html'));
   const indexedPages = pages.filter(
     (file) =>
@@ -134,9 +129,9 @@ test('With SITE_URL set, page metadata, the sitemap and the feeds use absolute U
 });
 
 test('Content from the first release still builds, and its scenarios replace the built-in ones in articles but not on other pages @desktop', ({
-  fixtureSite,
+  ownerSite,
 }) => {
-  const site = readBuiltSite(fixtureSite.folder);
+  const site = readBuiltSite(ownerSite.folder);
   expect(brokenLinks(site, '/blog/')).toEqual([]);
   const titleOf = (address: string): string | undefined =>
     site.pages.find((page) => page.address === address)?.tree.querySelector('title')?.text;
@@ -151,7 +146,7 @@ test('Content from the first release still builds, and its scenarios replace the
 
 test('The owner’s name, logo, links and About page come from the content folder @desktop', async ({
   page,
-  fixtureSite,
+  ownerSite,
 }) => {
   await page.goto('/articles/single-copy-clusters/');
   const header = page.locator('.site-header');
@@ -179,7 +174,7 @@ test('The owner’s name, logo, links and About page come from the content folde
     /\/about\//,
   );
 
-  const read = (path: string): string => readSiteFile(path, fixtureSite.folder);
+  const read = (path: string): string => readSiteFile(path, ownerSite.folder);
   expect(read('sitemap.xml')).toContain(`${siteUrl}/about/`);
   for (const list of ['feed.xml', 'rss.xml', 'archive/index.html'])
     expect(read(list)).not.toContain('About Kim');
@@ -239,4 +234,63 @@ test.describe('Without JavaScript', () => {
     await page.locator('.years-quiz .correct input').check();
     await expect(feedback).toHaveText(/^Correct\./);
   });
+});
+
+test.describe('Typed content', () => {
+  // A browser that shows an image by itself asks the host for its default icon.
+  test.use({ expectedErrors: [/404.*\/favicon\.ico$/] });
+
+  for (const path of TYPED_PAGES) {
+    test(`Screenshots, commands and tables are usable in ${path} @desktop`, async ({
+      page,
+      context,
+    }) => {
+      await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+      await page.goto(path);
+      const text = page.locator('.prose');
+      const link = (name: string) => text.getByRole('link', { name, exact: true });
+
+      await test.step('a small image has no link, and an author’s link is kept', async () => {
+        await expect(text.locator('img')).toHaveCount(5);
+        await expect(link('Small')).toHaveCount(0);
+        await expect(link('Linked')).toHaveAttribute('href', /\/archive\/$/);
+        await expect(text.locator('figure figcaption')).toHaveText('The console');
+      });
+
+      await test.step('a wide image and a link to an image open the full-size file', async () => {
+        const widths = { Wide: 1920, Public: 1400, Thumbnail: 1920, 'the full screenshot': 1500 };
+        for (const [name, width] of Object.entries(widths)) {
+          await link(name).click();
+          await expect(page.locator('body > img'), name).toHaveJSProperty('naturalWidth', width);
+          await page.goBack();
+        }
+      });
+
+      await test.step('the Copy button removes the prompts and keeps every line', async () => {
+        await page.getByRole('button', { name: 'Copy code' }).click();
+        await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
+        expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
+          '$server = "NODE1"\nGet-ClusterNode $server | Where-Object Id -lt 2\n\nName  State',
+        );
+      });
+
+      await test.step('every column of a wide table is printed', async () => {
+        await page.setViewportSize({ width: 680, height: 900 });
+        await page.emulateMedia({ media: 'print' });
+        const overflows = await text
+          .locator('.table')
+          .evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth));
+        expect(overflows).toEqual([0, 0, 0]);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(680);
+      });
+    });
+  }
+});
+
+test('The Markdown export links to the page instead of an unpublished image path @desktop', async ({
+  request,
+}) => {
+  const markdown = await (await request.get('articles/typed-mdx/index.md')).text();
+  expect(markdown).toContain('[the full screenshot](./)');
+  expect(markdown).not.toContain('images/');
 });

@@ -125,11 +125,7 @@ date: 2001-01-01
     '---\ntitle: About Kim\n---\n\nKim keeps bees.\n\n![A dot](../logo.svg)\n',
 };
 
-const readBeside = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
-
 const content = {
-  'content/articles/three-nodes.mdx': readBeside('three-nodes/three-nodes.mdx'),
-  'content/scenarios/three-servers.yaml': readBeside('three-nodes/three-servers.yaml'),
   ...ownerContent,
   ...firstReleaseContent,
   ...oneClusterContent,
@@ -143,14 +139,14 @@ const content = {
   ),
 };
 
-export interface FixtureSite {
+export interface OwnerSite {
   readonly folder: string;
   readonly url: string;
 }
 
 /** Extends `test` to serve a site built from the first release's content plus the generated posts. */
-export const test = base.extend<object, { fixtureSite: FixtureSite }>({
-  fixtureSite: [
+export const test = base.extend<object, { ownerSite: OwnerSite }>({
+  ownerSite: [
     // oxlint-disable-next-line no-empty-pattern
     async ({}, use) => {
       const { folder, remove } = await buildSiteWith(content, { SITE_URL: siteUrl });
@@ -165,5 +161,5 @@ export const test = base.extend<object, { fixtureSite: FixtureSite }>({
     },
     { scope: 'worker', timeout: BUILD_TIMEOUT_MS },
   ],
-  baseURL: async ({ fixtureSite }, use) => use(fixtureSite.url),
+  baseURL: async ({ ownerSite }, use) => use(ownerSite.url),
 });

@@ -1,11 +1,11 @@
 // An article in which the author has written only what the text means.
 import { paragraphWithCue } from '../support/cues.ts';
 import { secondsIn } from '../support/durations.ts';
+import { fixture } from '../support/fixtures.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
-import { expect } from '../support/test.ts';
+import { expect, test } from '../support/test.ts';
 import { PINNED_PHONE } from '../support/windows.ts';
-import { test } from './support/fixture-site.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -20,7 +20,7 @@ for (const [tag, size] of [
     page,
   }) => {
     await page.setViewportSize(size);
-    await page.goto('articles/three-nodes/');
+    await page.goto(fixture('three-servers'));
     const player = new PlayerDriver(page, 'three-servers');
     const readings = await page.locator('[data-reading]').allTextContents();
     expect(readings.map((text) => Math.round(secondsIn(text)))).toEqual([7, 45, 45]);
