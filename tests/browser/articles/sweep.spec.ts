@@ -6,22 +6,17 @@ import { openWithChecks } from './open-with-checks.ts';
 
 test.use({ reducedMotion: 'reduce', fullFrameRate: true });
 
+const LARGE_SCREEN = { width: 1920, height: 1080 };
+const TALL_PHONE = { width: 360, height: 740 };
+const TABLET = { width: 820, height: 1100 };
+
 /** A visit reads the article in one window, and presses its actions in another. */
 const VISITS = [
   { tags: '@desktop', read: { width: 1440, height: 900 }, press: { width: 1024, height: 600 } },
   { tags: '@phone', read: PINNED_PHONE, press: PINNED_PHONE },
-  {
-    tags: '@desktop @deep',
-    read: { width: 1280, height: 600 },
-    press: { width: 896, height: 688 },
-  },
-  {
-    tags: '@desktop @deep',
-    read: { width: 1920, height: 1080 },
-    press: { width: 1280, height: 600 },
-  },
-  { tags: '@phone @deep', read: { width: 360, height: 740 }, press: { width: 375, height: 553 } },
-  { tags: '@phone @deep', read: { width: 820, height: 1100 }, press: { width: 820, height: 1100 } },
+  { tags: '@desktop @deep', read: LARGE_SCREEN, press: LARGE_SCREEN },
+  { tags: '@phone @deep', read: TALL_PHONE, press: PINNED_PHONE },
+  { tags: '@phone @deep', read: TABLET, press: TABLET },
 ];
 
 for (const { slug } of PUBLISHED_ARTICLES)

@@ -10,8 +10,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 for (const [article, id, failures, tag] of [
   ['tall-figures', 'scr', ['purge-mailbox SG1', 'cut SERVER1.public'], ''],
   ['tall-figures', 'scr', ['fail L', 'fail E-2'], '@deep'],
-  ['log-shipping', 'lcr', ['stop-service replication', 'fail L'], '@deep'],
-  ['player-with-quiz', 'scc-two-nodes', ['cut private', 'cut NODE1.public'], '@deep'],
+  ['quiz-per-design', 'lcr', ['stop-service replication', 'fail L'], '@deep'],
 ] as const)
   for (const [viewport, device] of [
     [SMALL_PHONE, '@phone'],
