@@ -22,7 +22,8 @@ export function withTextEscaped(
   toMarkdown: (usage: WidgetUsage) => string,
 ): string {
   const attributes = Object.entries(usage.attributes).map(
-    ([name, value = '']) => [name, TEXT_ATTRIBUTES.has(name) ? escapeText(value) : value] as const,
+    ([name, value]) =>
+      [name, value && TEXT_ATTRIBUTES.has(name) ? escapeText(value) : value] as const,
   );
   const markdown = toMarkdown({
     ...usage,

@@ -194,3 +194,10 @@ test('a tag in a server name is exported as text, but the author’s HTML and co
     withTextEscaped(usage, ({ childrenMarkdown }) => `<u>YORK \`<Active>\` ${childrenMarkdown}`),
   ).toBe('\\<u>YORK `<Active>` <kbd>F5</kbd>');
 });
+
+test('a quorum figure is exported in the state of a <Vote> above it that names no product', () => {
+  const body = `Try <Vote servers="2" witness="none" does="lose-one-server">this</Vote>.
+
+<Votes servers="4" witness="second" caption="Two sites." />`;
+  expect(exportedBody(body)).toContain('**Quorum simulation.** Two sites.');
+});
