@@ -15,7 +15,10 @@ export function labelProblemsOf(root: Element, isForScreenReaders: ScreenReaderT
     const text = textContent?.trim();
     if (!text || !parentElement || parentElement.closest('.mover')) continue;
     // An article makes a withheld label transparent.
-    const isShown = parentElement.checkVisibility({ opacityProperty: true });
+    const isShown = parentElement.checkVisibility({
+      opacityProperty: true,
+      visibilityProperty: true,
+    });
     if (!isShown || isForScreenReaders(parentElement)) continue;
     const box = (parentElement.closest(boxes) ?? root).getBoundingClientRect();
     range.selectNodeContents(walker.currentNode);

@@ -28,8 +28,10 @@ export function hiddenLabelsOf(root: Element, isForScreenReaders: ScreenReaderTe
   };
   const paintsAt = (element: Element, x: number, y: number): boolean => {
     if (!element.checkVisibility({ opacityProperty: true })) return false;
-    if (element instanceof SVGGeometryElement)
-      return !/^rgba|\//.test(getComputedStyle(element).fill);
+    if (element instanceof SVGGeometryElement) {
+      const { fill, stroke } = getComputedStyle(element);
+      return !/^rgba|\//.test(element instanceof SVGLineElement ? stroke : fill);
+    }
     if (contains(element, x, y)) return isOpaque(getComputedStyle(element));
     // A pseudo-element was hit, but the browser does not say which.
     const parts = ['::before', '::after']

@@ -21,7 +21,7 @@ export interface TabStop {
 }
 
 /** Returns the focused element's tab stop, or null if focus has left the page. */
-async function currentStop(page: Page): Promise<TabStop | null> {
+export async function currentStop(page: Page): Promise<TabStop | null> {
   return page.evaluate(() => {
     const element = document.activeElement;
     if (!element || element === document.body) return null;

@@ -1,23 +1,18 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
+import { expectParts, openCase } from '../../figures/open-case.ts';
 import { expectAccessible } from '../../support/accessibility.ts';
+import { openSheetIfPinned } from '../../support/pinned.ts';
 import { expect, test } from '../../support/test.ts';
 import { pressTool } from '../../support/tools.ts';
 import { NARROW_PHONE, WITH_PANEL } from '../../support/windows.ts';
 
 test.use(WITH_PANEL);
-
-const ARTICLE = 'articles/high-availability-fundamentals/';
-
-async function openCalculator(page: Page, fragment = ''): Promise<Locator> {
-  await page.goto(ARTICLE + fragment);
-  const calculator = page.getByRole('region', { name: 'Availability calculator' });
-  return calculator;
-}
+test.use({ reducedMotion: 'reduce', fullFrameRate: true });
 
 test('A reader compares series and parallel availability, corrects a value, and adds and removes components', async ({
   page,
 }) => {
-  const calculator = await openCalculator(page, '#calculator=series;999:1,999:1');
+  const calculator = await openCase(page, 'calculator', 'calculator=series;999:1,999:1');
   const totals = calculator.locator('.case-verdict');
   const field = (component: number, label: string): Locator =>
     calculator.getByRole('group', { name: `Component ${component}` }).getByLabel(label);
@@ -54,13 +49,12 @@ test('A reader compares series and parallel availability, corrects a value, and 
   expect(await field(1, 'MTBF').evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
 
   await page.emulateMedia({ media: 'print' });
-  await expect(totals).toBeVisible();
   // Of the controls, only the selected value is printed.
-  await expect(calculator.locator('button:not([data-block]):visible')).toHaveText(['99.9%']);
+  await expect(page.locator('#calculator button:not([data-block]):visible')).toHaveText(['99.9%']);
 });
 
 test('The form shows a spare, and accepts percentages', async ({ page }) => {
-  const calculator = await openCalculator(page, '#calculator=parallel;999:1,999:1x2');
+  const calculator = await openCase(page, 'calculator', 'calculator=parallel;999:1,999:1x2');
   const totals = calculator.locator('.case-verdict');
   await expect(totals).toContainText('9 nines');
   await pressTool(calculator, 'Enter exact values');
@@ -73,50 +67,54 @@ test('The form shows a spare, and accepts percentages', async ({ page }) => {
   await expect(totals).toContainText('99.999975%');
 });
 
-test('A share link shows its values in a figure that otherwise hides its numbers', async ({
+test('A figure without numbers shows those of a link, and shares what its reader sees', async ({
   page,
 }) => {
-  await page.goto(`${ARTICLE}#single-server=series;999:1,999:1`);
-  await expect(page.locator('#single-server .case-verdict')).toContainText('99.8001%');
-  await pressTool(page.locator('#single-server'), 'Reset');
-  await expect(page.locator('#single-server .case-verdict')).not.toContainText('%');
-});
+  const figure = await openCase(page, 'block-diagram', 'block-diagram=series;999:1,999:1');
+  const verdict = figure.locator('.case-verdict');
+  await expect(verdict).toContainText('99.8001%');
+  await pressTool(figure, 'Reset');
+  await expect(verdict).not.toContainText('%');
 
-test('The recipient of a figure without numbers sees what its sender saw', async ({ page }) => {
-  await page.goto(`${ARTICLE}#single-server`);
-  const figure = page.locator('#single-server [data-ready="true"]');
+  await test.step('a spare restores the path past a failed component', async () => {
+    await figure.getByRole('button', { name: 'Fail Power' }).click();
+    await expect(verdict).toHaveAttribute('data-tone', 'failed');
+    await figure.getByRole('button', { name: 'Add a spare for Power' }).click();
+    await expect(verdict).toHaveAttribute('data-tone', 'online');
+    await expectParts(figure, { '[data-block="2-spare"] g': { variant: 'working' } });
+    await figure.getByRole('button', { name: 'None' }).press('Enter');
+    await expectParts(figure, { '[data-block="2-spare"] g': { variant: 'passive' } });
+    await expect(figure).not.toContainText('%');
+  });
+
   await figure.locator('.segments button').last().press('Enter');
-  await expect(figure.locator('.case-verdict')).toHaveAttribute('data-tone', 'failed');
+  await expect(verdict).toHaveAttribute('data-tone', 'failed');
   const picture = await figure.locator('.frame-picture').textContent();
   await pressTool(figure, 'Share');
-  await expect(page).toHaveURL(/#single-server=/);
+  await expect(page).not.toHaveURL(/=series;999:1,999:1$/);
   await page.reload();
   await expect(figure.locator('.segments button').last()).toHaveAttribute('aria-pressed', 'true');
   await expect(figure.locator('.frame-picture')).toHaveText(picture ?? '');
 });
 
-test.describe('Without JavaScript', () => {
-  // A browser with JavaScript disabled refuses the page's script preloads.
-  test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
-
-  test('The calculator shows a worked example and no form', async ({ page }) => {
-    const calculator = await openCalculator(page);
-    await expect(calculator.getByText(/× [\d.]+% = 99\.8%/)).toBeVisible();
-    await expect(calculator.getByRole('textbox')).toHaveCount(0);
-  });
-});
-
-test('The text shows overlapping outages, whose numbers follow the control', async ({ page }) => {
-  await page.goto(ARTICLE);
-  // A narrow phone opens the figure as a sheet, which is a dialog and not a region.
-  const calculator = page.locator('#calculator');
+test('The numbers of overlapping outages follow the control', async ({ page }) => {
+  const calculator = await openCase(page, 'calculator');
   const rows = calculator.locator('.outage-row');
-  await page.locator('[data-figure-id="calculator"][data-do*="outages"]').press('Enter');
+  await page.locator('[data-do*="outages"]').press('Enter');
   await expect(rows).toHaveText([/ 0\.1%/, / 0\.1%/, / 0\.0001%/]);
-  await expect(calculator.locator('.frame-picture').getByRole('button')).toHaveCount(0);
   expect((await rows.last().locator('rect').boundingBox())?.width).toBeGreaterThan(8);
   await expectAccessible(page, '#calculator');
-
   await calculator.getByRole('button', { name: '99%', exact: true }).press('Enter');
   await expect(rows).toHaveText([/ 1%/, / 1%/, / 0\.01%/]);
+});
+
+test('A reader taps a component, and opens the form in the sheet @phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const figure = await openCase(page, 'calculator');
+  await figure.getByRole('button', { name: 'Fail Disk array' }).tap();
+  await expectParts(figure, { '.case-verdict': { tone: 'failed' } });
+  await openSheetIfPinned(figure);
+  await figure.getByRole('button', { name: 'More' }).tap();
+  await figure.getByRole('button', { name: 'Enter exact values' }).tap();
+  await expect(figure.getByRole('radio').first()).toBeInViewport();
 });

@@ -1,10 +1,11 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../../support/accessibility.ts';
-import { waitUntilStill } from '../../support/scrolling.ts';
+import { FIXTURE_SITE_PATH, fixture } from '../../support/fixtures.ts';
+import { scrollToAndMeasure, waitUntilStill } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 
-const ARTICLE = 'articles/local-continuous-replication/';
-const LINK = `${ARTICLE}#exercise-the-database-will-not-mount-1`;
+const ARTICLE = fixture('exercises');
+const LINK = `${ARTICLE}#exercise-loose-cable`;
 const EXERCISE = '[data-exercise=loose-cable]';
 
 const button = (exercise: Locator, name: string): Locator => exercise.getByRole('button', { name });
@@ -44,7 +45,7 @@ test('two faults look and sound the same until they are checked, which works by 
   page,
 }) => {
   const exercise = await open(page, ARTICLE);
-  const twin = page.locator('[data-exercise=dead-database-disk]');
+  const twin = page.locator('[data-exercise=failed-disk]');
   for (const locator of [twin, exercise]) {
     await button(locator, 'Start').press('Enter');
     await expect(locator.locator('[data-step=copy]')).toBeFocused();
@@ -71,7 +72,7 @@ test('a damaged link starts afresh, and a shared attempt opens and replays', asy
   await button(exercise, 'Finish').click();
   await button(exercise, 'Share').click();
   await test.step('a reload keeps the reading position', async () => {
-    const next = page.locator('[data-exercise=dead-database-disk]');
+    const next = page.locator('[data-exercise=failed-disk]');
     await next.evaluate((element) => element.scrollIntoView({ block: 'center' }));
     await page.reload();
     await expect(exercise).toHaveAttribute('data-result', 'missed');
@@ -86,25 +87,18 @@ test('a damaged link starts afresh, and a shared attempt opens and replays', asy
 
   await test.step('the embedded page of earlier replay links still opens', async () => {
     await other.goto(
-      'embed/exercises/loose-cable/' + new URL(other.url()).hash.replace(/^.*;run=/, '#run='),
+      `${FIXTURE_SITE_PATH}embed/exercises/loose-cable/${new URL(other.url()).hash.replace(/^.*;run=/, '#run=')}`,
     );
     await expect(other.locator('[data-simulation]')).toHaveAttribute('data-instant', '15000000');
   });
 });
 
-test('an exercise that is taller than the screen starts at its top @phone', async ({ page }) => {
-  const exercise = await open(page, ARTICLE);
-  await button(exercise, 'Start').click();
-  await expect(exercise.locator('[data-step=copy]')).toBeFocused();
-  await expect(exercise.locator('.exercise-headline')).toBeInViewport();
-});
-
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
 
-  test('the series page links to a worked example', async ({ page }) => {
-    await page.goto('series/exchange-2007-high-availability/');
-    await page.locator(`a[href$="${LINK}"]`).click();
+  test('the archive links to a worked example', async ({ page }) => {
+    await page.goto(`${FIXTURE_SITE_PATH}archive/`);
+    await page.locator(`a[href$="/exercises/#exercise-loose-cable"]`).click();
     await expect(page.locator(`${EXERCISE} .worked-example`)).toBeVisible();
     await expect(page.locator(EXERCISE).getByRole('button')).toHaveCount(0);
   });
@@ -118,6 +112,7 @@ for (const [device, width, height] of [
     await page.setViewportSize({ width, height });
     const exercise = await open(page, ARTICLE);
     await button(exercise, 'Start').click();
+    await expect(exercise.locator('[data-step=copy]')).toBeFocused();
     await expect(exercise.locator('.exercise-headline > p')).toBeInViewport({ ratio: 1 });
     await expect(exercise.locator('[data-step]').first()).toBeInViewport({ ratio: 1 });
   });
@@ -127,8 +122,8 @@ test('an action brings the diagram and a scheduled power cut into view @phone', 
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await page.goto('articles/single-copy-clusters/');
-  const exercise = page.locator('[data-exercise=check-before-handoff]');
+  await page.goto(ARTICLE);
+  const exercise = page.locator('[data-exercise=power-cut]');
   await button(exercise, 'Start').click();
   for (const step of ['network', 'wait']) {
     await takeSteps(exercise, step);
@@ -167,7 +162,9 @@ test('the status takes the place of the hidden header @phone', async ({ page }) 
   await page.setViewportSize({ width: 390, height: 664 });
   const exercise = await open(page, ARTICLE);
   await button(exercise, 'Start').click();
-  await exercise.locator('[data-step=seed]').scrollIntoViewIfNeeded();
+  await expect(exercise.locator('[data-step=copy]')).toBeFocused();
+  await waitUntilStill(page);
+  await scrollToAndMeasure(exercise.locator('[data-step=seed]'));
   await expect(page.locator('html')).toHaveAttribute('data-header-hidden');
   expect(await exercise.locator('.exercise-headline').boundingBox()).toMatchObject({ y: 0 });
 });

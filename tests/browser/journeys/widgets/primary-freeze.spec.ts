@@ -1,20 +1,21 @@
 import type { Locator, Page } from '@playwright/test';
+import { openCase } from '../../figures/open-case.ts';
 import { expectAccessible } from '../../support/accessibility.ts';
 import { advanceClock, installClock } from '../../support/clock.ts';
+import { FIXTURE_SITE_PATH } from '../../support/fixtures.ts';
 import { scrollToAndMeasure, scrollWithGesture } from '../../support/scrolling.ts';
 import { PlayerDriver } from '../../support/player.ts';
 import { expectReadable, expectUsable } from '../../support/layout.ts';
 import { expect, test } from '../../support/test.ts';
+import { pressTool } from '../../support/tools.ts';
 import { WITH_PANEL } from '../../support/windows.ts';
 
 test.use(WITH_PANEL);
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-async function openFreeze(page: Page, fragment = '') {
-  await page.goto(`articles/why-did-my-availability-group-fail-over/${fragment}`);
-  const freeze = new PlayerDriver(page, 'ag-three-replicas');
-  await freeze.ready();
-  const { root } = freeze;
+async function openFreeze(page: Page, fragment?: string) {
+  const root = await openCase(page, 'freeze', fragment);
+  const freeze = new PlayerDriver(page, 'freeze');
   return {
     freeze,
     narration: root.locator('.headline'),
@@ -80,7 +81,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await freeze.button('Health check').press('Enter');
     await expect(narration).toHaveText('The health check timeout determines the outcome');
     expect(await heightOf(), 'the simulation keeps its height').toBe(height);
-    await expectAccessible(page, '[data-simulation="ag-three-replicas"]');
+    await expectAccessible(page, '#freeze');
   });
 
 test('The Freeze button starts the race between the four timeouts', async ({ page }) => {
@@ -168,19 +169,31 @@ test('Play runs through a 25 s freeze and stops at the outcome @deep', async ({ 
   await expect(freeze.button('Play')).toBeVisible();
 });
 
-test('A share link restores the freeze duration and playback position', async ({ page }) => {
-  const { narration, durationSlider } = await openFreeze(
+test('A share link restores the freeze duration and playback position, and Reset clears them', async ({
+  page,
+}) => {
+  const { freeze, narration, durationSlider } = await openFreeze(
     page,
-    '#run=ag-three-replicas@1;at=70000;do=60201:hang+SQL1,72201:wake+SQL1',
+    'run=ag-three-replicas@1;at=70000;do=60201:hang+SQL1,72201:wake+SQL1',
   );
   await expect(durationSlider).toHaveValue('12');
   await expect(narration).toHaveText('The lease for AG1 expires while SQL1 is frozen');
+  await durationSlider.fill('15');
+  await pressTool(freeze.root, 'Share');
+  await expect(page).not.toHaveURL(/72201/);
+  await page.reload();
+  await expect(narration).toHaveText('The lease timeout determines the outcome');
+  await freeze.button('Previous step').press('Enter');
+  await expect(narration).not.toHaveText('The lease timeout determines the outcome');
+  await pressTool(freeze.root, 'Reset');
+  await expect(narration).toHaveText('Which timeout takes the availability group offline?');
+  await expect(durationSlider).toHaveValue('25');
 });
 
 test('Freezing SQL Server from the replica’s menu in the embedded simulation blocks writes', async ({
   page,
 }, { project }) => {
-  await page.goto('embed/ag-three-replicas/');
+  await page.goto(`${FIXTURE_SITE_PATH}embed/ag-three-replicas/`);
   const player = new PlayerDriver(page, 'ag-three-replicas');
   await player.ready();
   const status = player.root.locator('.status');

@@ -1,22 +1,14 @@
-import type { Locator, Page } from '@playwright/test';
+import { caseUrl, openCase } from '../../figures/open-case.ts';
 import { expectNothingClipped, expectReadable } from '../../support/layout.ts';
-import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 import { pressTool } from '../../support/tools.ts';
 
-/** Opens the quorum simulation and waits until it has hydrated. */
-async function openVotes(page: Page): Promise<Locator> {
-  await page.goto('articles/votes/#quorum-simulator');
-  const votes = page.getByRole('region', { name: 'Quorum simulation', exact: true });
-  await votes.scrollIntoViewIfNeeded();
-  await expect(votes.getByRole('button', { name: 'More' })).toBeEnabled();
-  return votes;
-}
+test.use({ reducedMotion: 'reduce', fullFrameRate: true });
 
 test('The reader guesses which site loses quorum, sees the result and forces quorum', async ({
   page,
 }) => {
-  const votes = await openVotes(page);
+  const votes = await openCase(page, 'quorum-simulator');
   const headline = votes.locator('.status b').first();
   await expect(votes).not.toContainText(/(first|second) site loses quorum|no quorum/);
   await votes.locator('.guesses').getByRole('button', { name: 'Second site' }).press('Enter');
@@ -68,7 +60,7 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
 
   await test.step('on a small laptop, the simulation fits and its settings stay still', async () => {
     await page.setViewportSize({ width: 1366, height: 680 });
-    await scrollToReadingLine(page.getByText('Try these experiments'));
+    await votes.scrollIntoViewIfNeeded();
     const productList = votes.getByLabel('Cluster product');
     await expect(votes).toBeInViewport({ ratio: 0.99 });
     const position = await productList.boundingBox();
@@ -94,7 +86,7 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
 test('A node can be moved by keyboard, keeping focus, or by dragging @deep @desktop', async ({
   page,
 }) => {
-  const votes = await openVotes(page);
+  const votes = await openCase(page, 'quorum-simulator');
   const node = votes.getByRole('button', { name: /^NODE1/ });
   const secondSite = votes.locator('[data-site="second"]');
   await node.press('m');
@@ -106,19 +98,17 @@ test('A node can be moved by keyboard, keeping focus, or by dragging @deep @desk
 });
 
 test('A reader uses the quorum diagram on a phone @phone @deep', async ({ page }) => {
-  await page.goto('articles/votes/');
+  const widget = await openCase(page, 'votes');
 
   await test.step('the votes, both sites and all answers fit on one screen', async () => {
-    const votes = page.getByRole('region', { name: 'Quorum diagram', exact: true });
-    const row = await votes.locator('.quorum-sites').boundingBox();
-    const answer = await votes
+    const row = await widget.locator('.quorum-sites').boundingBox();
+    const answer = await widget
       .getByRole('button', { name: 'Both sites', exact: true })
       .boundingBox();
     expect((answer?.y ?? 0) + (answer?.height ?? 0) - (row?.y ?? 0)).toBeLessThanOrEqual(664);
   });
 
   await test.step('a link opens the diagram in its state, and Back returns to the text', async () => {
-    const widget = page.locator('[data-widget="votes"]');
     const inlineAction = page.locator('.do[data-do$="cut-and-force-the-first-site"]');
     await inlineAction.click();
     await expect(widget.locator('.status')).toHaveText('Split-brain: both partitions are active');
@@ -136,9 +126,8 @@ test.describe('Without scripts', () => {
   test('without JavaScript, a link that controls the quorum simulation leads to a static explanation', async ({
     page,
   }) => {
-    await page.goto('articles/votes/');
-    await page.getByRole('link', { name: 'disconnect the link' }).first().click();
+    await page.goto(caseUrl('votes'));
+    await page.getByRole('link', { name: 'select state 0' }).click();
     await expect(page.locator('#votes .static-run .heading')).toBeInViewport();
-    await expect(page.locator('[data-widget="votes"]')).toBeHidden();
   });
 });

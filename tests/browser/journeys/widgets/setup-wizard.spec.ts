@@ -4,11 +4,12 @@ import { installClock } from '../../support/clock.ts';
 import { PlayerDriver } from '../../support/player.ts';
 import { expectUsable } from '../../support/layout.ts';
 import { ExpectedRun } from '../../support/expected-run.ts';
+import { fixture } from '../../support/fixtures.ts';
 import { expect, test } from '../../support/test.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ reducedMotion: 'reduce', fullFrameRate: true });
 
-const ARTICLE_PATH = 'articles/setting-up-a-single-copy-cluster/';
+const ARTICLE_PATH = fixture('scc-procedure');
 
 async function openSetUp(page: Page, fragment = '#set-up'): Promise<PlayerDriver> {
   await page.goto(`${ARTICLE_PATH}${fragment}`);
@@ -160,12 +161,12 @@ test('Shared URLs scroll to the exercise at the end of the article', async ({ pa
   }
 });
 
-test('The introduction links to the exercise, whose first question fits a small laptop @desktop', async ({
+test('After a link to the exercise, its first question fits a small laptop @desktop', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto(ARTICLE_PATH);
-  await page.locator('.scene-text a[href^="#exercise-"]').click();
+  await page.locator('.prose p a[href="#exercise"]').click();
   await expectUncovered(page.locator('.set-up .question').first());
   await expectUncovered(page.getByRole('button', { name: 'Next ›' }));
 });

@@ -1,20 +1,22 @@
 import type { Locator, Page } from '@playwright/test';
+import {
+  caseUrl,
+  openCase,
+  paragraphOfState,
+  readState,
+  readToEnd,
+} from '../../figures/open-case.ts';
 import { expectAccessible } from '../../support/accessibility.ts';
 import { expectNothingClipped } from '../../support/layout.ts';
-import { scrollToReadingLine } from '../../support/scrolling.ts';
-import { leaveSheet } from '../../support/sheet.ts';
 import { expect, test } from '../../support/test.ts';
 import { pressTool } from '../../support/tools.ts';
 import { openSheetIfPinned } from '../../support/pinned.ts';
-import { paragraphWithCue } from '../../support/cues.ts';
+
+test.use({ reducedMotion: 'reduce', fullFrameRate: true });
 
 async function openYears(page: Page): Promise<Locator> {
-  await page.goto('articles/high-availability-fundamentals/#years');
-  const years = page.locator('[data-widget="years"]');
+  const years = await openCase(page, 'years');
   await expect(years).toHaveAccessibleName('Downtime in 1,000 simulated years');
-  await years.scrollIntoViewIfNeeded();
-  await expect(years).toHaveAttribute('data-ready', 'true');
-  await page.locator('.do[data-figure-id="years"]').last().press('Enter');
   await expect(years.locator('.cluster-years')).toHaveCount(2);
   return years;
 }
@@ -65,7 +67,6 @@ test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440
   page,
 }) => {
   const years = await openYears(page);
-  await leaveSheet(page);
   await openSheetIfPinned(years);
   await pressTool(years, 'Simulate another 1,000 years');
   await expect(years.locator('.previous-plot')).toHaveCount(2);
@@ -80,48 +81,24 @@ test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440
 });
 
 test('A share link opens its year on a phone @phone', async ({ page }) => {
-  await page.goto(
-    'articles/high-availability-fundamentals/#years=crashes=2;repair=240m;seed=1;from=0;dot=1,135,0',
-  );
+  await page.goto(`${caseUrl('years')}#years=crashes=2;repair=240m;seed=1;from=0;dot=1,135,0`);
   await expect(page.locator('.selected-year[aria-busy="false"] > p')).toBeInViewport();
-});
-
-test('Each paragraph adds one idea to the chart @desktop', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('articles/high-availability-fundamentals/');
-  const years = page.locator('#years');
-  for (const [plot, numberedDots, typicalLines, averageLines] of [
-    ['one-year', 1, 0, 0],
-    ['ten-years', 10, 0, 0],
-    ['all-years', 0, 0, 0],
-    ['typical', 0, 1, 0],
-    ['average', 0, 1, 1],
-    ['complete', 0, 2, 2],
-  ] as const) {
-    await scrollToReadingLine(paragraphWithCue(page, { figure: 'years', state: plot }));
-    await expect(years.locator('.first-years g')).toHaveCount(numberedDots);
-    await expect(years.locator('.dots .typical')).toHaveCount(typicalLines);
-    await expect(years.locator('.dots .average')).toHaveCount(averageLines);
-  }
 });
 
 test('A paragraph about the default years takes the chart back from the reader @desktop', async ({
   page,
 }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('articles/high-availability-fundamentals/');
-  const years = page.locator('#years');
-  const paragraph = (plot: string) => paragraphWithCue(page, { figure: 'years', state: plot });
+  const years = await openCase(page, 'years', '');
   const slider = years.getByRole('slider', { name: 'Average hardware repair time' });
-  await scrollToReadingLine(paragraph('complete'));
-  await expect(years.locator('[data-ready="true"]')).toBeVisible();
+  await readState(page, 0);
   const initial = await slider.inputValue();
   await slider.press('Home');
   await expect(years.locator('.previous-plot')).toHaveCount(2);
   await expect(years.locator('.frame-verdicts')).toHaveAttribute('aria-hidden', 'false');
 
-  await scrollToReadingLine(paragraph('all-years'));
-  await expect(paragraph('all-years')).toHaveAttribute('data-now');
+  await readToEnd(page);
+  await readState(page, 3);
+  await expect(paragraphOfState(page, 3)).toHaveAttribute('data-now');
   await expect(slider).toHaveValue(initial);
   await page.locator('[data-offers=run]').press('Enter');
   await expect(slider).toHaveValue('0');

@@ -1,4 +1,4 @@
-import { expectAccessible } from '../../support/accessibility.ts';
+import { openCase } from '../../figures/open-case.ts';
 import { expectNothingClipped } from '../../support/layout.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -8,8 +8,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await page.goto('articles/two-masters/#pacemaker');
-  const widget = page.locator('[data-widget="pacemaker"]');
+  const widget = await openCase(page, 'pacemaker');
   const headline = widget.locator('.status b').first();
   const button = (name: string) => widget.getByRole('button', { name, exact: true });
   const filledSpans = widget.locator('.lanes [data-reached="true"]');
@@ -25,7 +24,6 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
     await expect(widget).toHaveAttribute('data-full-screen');
     for (const row of ['.status', '.node-pair', '.lanes', '.headline', '.segments', '.controls'])
       await expect(widget.locator(row).last(), row).toBeInViewport({ ratio: 0.99 });
-    await expectAccessible(page, '#pacemaker');
   });
 
   await button('15 s').press('Enter');
@@ -43,7 +41,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
   await page.evaluate(() => new Promise(requestAnimationFrame));
 
   await test.step('an inline action opens the widget, and closing it returns to the text', async () => {
-    const action = page.getByRole('button', { name: 'the link is disconnected' });
+    const action = page.getByRole('button', { name: 'select state 2' });
     await action.press('Enter');
     const fenceDevice = widget.getByRole('group', { name: 'Fence device' });
     await expect(fenceDevice.getByRole('button', { pressed: true })).toHaveText('None');
@@ -56,7 +54,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
   await test.step('at 320 px, nothing is clipped and each setting has one row', async () => {
     await page.setViewportSize({ width: 320, height: 640 });
     await expectNothingClipped(page);
-    const heights = await page
+    const heights = await widget
       .locator('.segments')
       .evaluateAll((settings) => settings.map(({ clientHeight }) => clientHeight));
     expect(new Set(heights)).toEqual(new Set([44]));

@@ -1,13 +1,14 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../../support/accessibility.ts';
 import { installClock } from '../../support/clock.ts';
+import { fixture } from '../../support/fixtures.ts';
 import { scrollToReadingLine } from '../../support/scrolling.ts';
 import { backButtonOf, centre, expectBackAt, sheetOf } from '../../support/sheet.ts';
 import { expect, test } from '../../support/test.ts';
 import { cue } from '../../support/cues.ts';
 
-const PATH = 'articles/managing-local-continuous-replication/';
-const INSTALLATION_PATH = 'articles/setting-up-a-single-copy-cluster/';
+const PATH = fixture('lcr-procedure');
+const INSTALLATION_PATH = fixture('scc-procedure');
 
 const stepWith = (page: Page, command: string): Locator =>
   page.locator('.procedure-step', { has: page.locator('pre', { hasText: command }) }).first();
@@ -20,7 +21,7 @@ async function openWalkthrough(page: Page): Promise<Locator> {
 }
 
 async function expectStillsOnly(page: Page): Promise<void> {
-  await expect(page.locator('.step-still:visible')).toHaveCount(6);
+  await expect(page.locator('.step-still:visible')).toHaveCount(2);
   await expect(
     page.locator(
       '.walkthrough:visible, .simulate:visible, .code-bar :is(a, [role], button):visible',
@@ -50,7 +51,7 @@ test('the walkthrough follows the steps and agrees with their output @desktop', 
     await expect(figure.locator('[data-role="active"] [data-holds="database"] b')).toHaveText(
       /^E:.*F/,
     );
-    await scrollToReadingLine(page.locator('#activate-the-copy-in-its-current-location'));
+    await scrollToReadingLine(page.locator('#another-method'));
     await expect(figure.locator('[data-active]')).toHaveAttribute('data-active', '1');
   });
 
@@ -118,9 +119,15 @@ test('a phone shows stills, and Simulate opens the walkthrough as a sheet @phone
   await expectBackAt(button, top);
 });
 
-test('the whole command stays in view above the sheet @phone', async ({ page }) => {
+test('simulated tables fit, and the whole command stays in view above the sheet @phone', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto(INSTALLATION_PATH);
+  const overflows = await page
+    .locator('.command-output > pre')
+    .evaluateAll((outputs) => outputs.map((output) => output.scrollWidth - output.clientWidth));
+  expect(Math.max(...overflows)).toBe(0);
   const step = stepWith(page, 'Move-ClusteredMailboxServer');
   await step.locator('.simulate').tap();
   await expect(sheetOf(page)).toHaveAttribute('data-ready', 'true');
@@ -128,14 +135,6 @@ test('the whole command stays in view above the sheet @phone', async ({ page }) 
   await expect(command).toBeInViewport({ ratio: 1 });
   const commandEnd = await command.evaluate((element) => element.getBoundingClientRect().bottom);
   expect((await sheetOf(page).boundingBox())?.y).toBeGreaterThanOrEqual(commandEnd);
-});
-
-test('simulated tables fit without scrolling sideways @phone', async ({ page }) => {
-  await page.goto(INSTALLATION_PATH);
-  const overflows = await page
-    .locator('.command-output > pre')
-    .evaluateAll((outputs) => outputs.map((output) => output.scrollWidth - output.clientWidth));
-  expect(Math.max(...overflows)).toBe(0);
 });
 
 test.describe('without JavaScript', () => {

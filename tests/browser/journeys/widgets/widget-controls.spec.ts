@@ -1,10 +1,11 @@
 import type { Locator, Page } from '@playwright/test';
+import { openCase } from '../../figures/open-case.ts';
 import { expect, test } from '../../support/test.ts';
 import { pressTool } from '../../support/tools.ts';
 import { WITH_PANEL } from '../../support/windows.ts';
 
 test.use(WITH_PANEL);
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ reducedMotion: 'reduce', fullFrameRate: true });
 
 const PLAYBACK = ['Play', 'Previous step', 'Next step'];
 
@@ -29,8 +30,7 @@ async function shareAndReload(page: Page, widget: Locator, fragment: RegExp): Pr
 }
 
 test('A reader steps through, shares and resets a quorum failure', async ({ page }) => {
-  await page.goto('articles/votes/#quorum-simulator');
-  const widget = page.locator('[data-widget="quorum-simulator"]');
+  const widget = await openCase(page, 'quorum-simulator');
   const headline = widget.locator('.status b').first();
   await expectControls(widget, ['Play', 'Break something', 'More']);
   await button(widget, 'Play').press('Enter');
@@ -51,8 +51,7 @@ test('A reader steps through, shares and resets a quorum failure', async ({ page
 test('A reader steps through, shares and resets a split-brain run @desktop @deep', async ({
   page,
 }) => {
-  await page.goto('articles/two-masters/#patroni');
-  const widget = page.locator('[data-widget="patroni"]');
+  const widget = await openCase(page, 'patroni');
   await expectControls(widget, ['Play', 'Break something', 'More']);
   await button(widget, 'Play').press('Enter');
   await expectControls(widget, [...PLAYBACK, 'Break something', 'Reset', 'More']);
@@ -67,28 +66,10 @@ test('A reader steps through, shares and resets a split-brain run @desktop @deep
   await expect(widget.locator('.status b').first()).toHaveText('NODE1 is serving clients');
 });
 
-test('A reader shares and resets a freeze of the primary replica @deep', async ({ page }) => {
-  await page.goto('articles/why-did-my-availability-group-fail-over/');
-  const widget = page.locator('[data-simulation="ag-three-replicas"]');
-  const duration = widget.getByRole('slider', { name: 'Freeze duration' });
-  const narration = widget.locator('.headline');
-  await expectControls(widget, [...PLAYBACK, 'Reset', 'More']);
-  await duration.fill('15');
-  await shareAndReload(page, widget, /#run=ag-three-replicas@/);
-  await expect(narration).toHaveText('The lease timeout determines the outcome');
-  await expectControls(widget, [...PLAYBACK, 'Reset', 'More']);
-  await button(widget, 'Previous step').press('Enter');
-  await expect(narration).not.toHaveText('The lease timeout determines the outcome');
-  await pressTool(widget, 'Reset');
-  await expect(narration).toHaveText('Which timeout takes the availability group offline?');
-  await expect(duration).toHaveValue('25');
-});
-
 test('A reader shares and resets the calculator and the yearly downtime plot @deep', async ({
   page,
 }) => {
-  await page.goto('articles/high-availability-fundamentals/#calculator');
-  const calculator = page.locator('[data-widget="calculator"]');
+  const calculator = await openCase(page, 'calculator');
   const availability = calculator.getByRole('status');
   await calculator.getByRole('button', { name: 'Add a spare for Switch' }).click();
   await shareAndReload(
@@ -100,8 +81,7 @@ test('A reader shares and resets the calculator and the yearly downtime plot @de
   await pressTool(calculator, 'Reset');
   await expect(availability).toContainText('99.8%');
 
-  await page.goto('articles/high-availability-fundamentals/#years');
-  const years = page.locator('[data-widget="years"]');
+  const years = await openCase(page, 'years');
   const crashes = years.getByRole('slider', { name: 'Each server crashes' });
   await pressTool(years, 'Share');
   await expect(page).toHaveURL(/#years=crashes=2;repair=240m;seed=1;from=0$/);
@@ -115,8 +95,7 @@ test('A reader shares and resets the calculator and the yearly downtime plot @de
 });
 
 test('Reset returns the installation wizard to its first step', async ({ page }) => {
-  await page.goto('articles/setting-up-a-single-copy-cluster/#set-up');
-  const wizard = page.getByRole('region', { name: 'Simulated cluster installation' });
+  const wizard = await openCase(page, 'set-up');
   await expectControls(wizard, ['Complete the remaining steps', 'Reset']);
   await button(wizard, 'Complete the remaining steps').press('Enter');
   await expect(wizard).toContainText('Setup is complete');

@@ -1,0 +1,59 @@
+import { expectParts, openCase } from '../../figures/open-case.ts';
+import { PlayerDriver } from '../../support/player.ts';
+import { expect, test } from '../../support/test.ts';
+import { pressTool } from '../../support/tools.ts';
+
+test.use({ reducedMotion: 'reduce', fullFrameRate: true });
+
+const REFUSAL = '[data-request="quorum-reserve-refused"]';
+
+test('A reader moves through both runs of the sequence, resets it and plays it @desktop', async ({
+  page,
+}) => {
+  const figure = await openCase(page, 'sequence');
+  const slider = figure.getByRole('slider');
+  for (const [key, reached] of Object.entries({ End: 'true', Home: 'false' })) {
+    await slider.press(key);
+    await expectParts(figure, { [REFUSAL]: { reached } });
+  }
+  await figure.getByRole('group', { name: 'Run' }).getByRole('button').last().click();
+  await slider.press('End');
+  await expectParts(figure, { '[data-lane="Disk Q"] [data-reached="true"] >> nth=-1': /NODE2/ });
+  await new PlayerDriver(page, 'sequence').expectState({ owner: 'NODE2', playing: false });
+
+  await pressTool(figure, 'Reset');
+  await expectParts(figure, { '.panel-prompt .headline:visible': 1, '[data-start]': 0 });
+  await figure.locator('.play').press('Enter');
+  await expectParts(figure, { [REFUSAL]: { reached: 'true' } });
+});
+
+test('With a shorter wait, NODE2 takes the quorum disk from a running NODE1 @desktop', async ({
+  page,
+}) => {
+  const figure = await openCase(page, 'sequence');
+  // The experiment uses its own paragraph's run, whichever the reader played last.
+  await new PlayerDriver(page, 'sequence').actionLink('power-off NODE1').click();
+  await expect(figure).toHaveAttribute('data-owner', 'NODE2');
+  const wait = page.getByRole('combobox', { name: /bus reset/ });
+  await wait.focus();
+  await wait.selectOption('1000');
+  await expectParts(figure, {
+    '.sequence-note': { tone: 'pending' },
+    '[data-request="reservation-lost"]': { reached: 'true' },
+  });
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await expectParts(figure, { '.quorum-lock': { holder: 'NODE1' } });
+});
+
+test('The dependency graph plays its first failure, and one from the text @desktop', async ({
+  page,
+}) => {
+  const figure = await openCase(page, 'dependencies');
+  const player = new PlayerDriver(page, 'dependencies');
+  await player.expectState({ owner: 'NODE1' });
+  await figure.locator('.play').click();
+  await player.expectState({ owner: 'NODE2' });
+  await player.actionLink('crash information-store').click();
+  await player.expectEnding();
+  await player.expectState({ owner: 'NODE1', service: 'online' });
+});
