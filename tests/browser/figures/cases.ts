@@ -16,6 +16,8 @@ export interface FigureCase {
   readonly states?: readonly (readonly [attributes: string, parts?: Parts])[];
   /** The smallest window whose stage holds the figure without scrolling. Defaults to 1024×600. */
   readonly smallestStage?: { readonly width: number; readonly height: number };
+  /** The narrowest phone on which its text keeps one height in the sheet. Defaults to 360. */
+  readonly minPhoneWidth?: number;
   /** True if the reader can make the figure higher than the window. */
   readonly canGrow?: true;
   /** Selects the controls that a journey operates instead. Tab must still reach them. */
@@ -65,6 +67,7 @@ const splitBrain = (product: string, fault: string): FigureCase => ({
 export const FIGURE_CASES: Readonly<Record<string, FigureCase>> = {
   'uptime-strip': {
     tag: 'Uptime',
+    minPhoneWidth: 390,
     states: [
       ['', { '.uptime-outage': 4 }],
       ['mtbf="999h" mttr="1h"', { '[role="status"]': /99\.9%/ }],
@@ -142,7 +145,7 @@ export const FIGURE_CASES: Readonly<Record<string, FigureCase>> = {
     tag: 'OneFailure designs="one-server, lcr, scc, ccr, scr"',
     states: [
       ['failure="site-lost"', setting('site-lost')],
-      ['failure="database-disk"', { '[data-disk="failed"] .fault-mark:visible': 5 }],
+      ['failure="database-disk"', setting('database-disk')],
       ['failure="mailbox-purged"', { ...setting('mailbox-purged'), ...drawings(5) }],
     ],
     printed: tableRows(11),
@@ -211,6 +214,7 @@ export const FIGURE_CASES: Readonly<Record<string, FigureCase>> = {
   },
   takeover: {
     tag: 'Takeover',
+    minPhoneWidth: 390,
     states: [
       ['rule="wait"', writers('0 1')],
       ['rule="take-over"', writers('1 2')],
@@ -243,6 +247,7 @@ export const FIGURE_CASES: Readonly<Record<string, FigureCase>> = {
   },
   'replay-lag': {
     tag: 'ReplayLag',
+    minPhoneWidth: 390,
     states: [
       ['lag="24h"', { '.case-verdict': 2 }],
       ['lag="0s"', { '.case-verdict[data-tone="failed"]': 1 }],

@@ -66,6 +66,8 @@ for (const { tags, ...options } of WINDOWS)
       }) => {
         if (options.viewport === SMALLEST_STAGE && figure.smallestStage)
           await page.setViewportSize(figure.smallestStage);
+        if (figure.minPhoneWidth && options.viewport.width < figure.minPhoneWidth)
+          await page.setViewportSize({ ...options.viewport, width: figure.minPhoneWidth });
         const root = await openCase(page, id, figure.states ? '' : id);
         const expectFit = fitCheckOf(root, figure.canGrow);
         const isPinned =

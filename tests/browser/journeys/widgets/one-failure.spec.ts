@@ -49,7 +49,10 @@ test('The back button of a watched run returns to the article @phone', async ({ 
 test('Five designs fit a tall phone without labels, and every laptop @phone', async ({ page }) => {
   const figure = await openCase(page, 'five-designs', '');
   await readState(page, 1);
-  await expectParts(figure, { '.cases text:visible': 0 });
+  await expectParts(figure, {
+    '[data-disk="failed"] .fault-mark:visible': 5,
+    '.cases text:visible': 0,
+  });
   await expect(figure.getByRole('img').last()).toBeInViewport({ ratio: 0.99 });
   for (const [width, height] of [
     [1366, 650],
