@@ -11,7 +11,7 @@ import {
 } from '#presentation';
 import { unknownNameProblems, type Problem } from '../../problems.ts';
 import type { AttributeWithLocation, Tag } from '../table/tags.ts';
-import { runTimedActions } from './run-reference.ts';
+import { runTimedActions } from './runs.ts';
 
 const layerNamesIn = (list = ''): string[] => list.split(/[\s,]+/).filter(Boolean);
 

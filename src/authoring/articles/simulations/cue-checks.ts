@@ -8,13 +8,8 @@ import { attentionProblems } from './attention.ts';
 import { resolveMoment, timedActionsOf } from './moment.ts';
 import { describeFollowUp, restartProblems } from './follow-up-action.ts';
 import { impliedRunProblems } from './implied-run.ts';
-import { actionTextOf, actionTextsOf, planWithRunFirst, runTimedActions } from './run-reference.ts';
-import {
-  findReferencedSimulation,
-  unknownRunProblems,
-  type ArticleSimulations,
-} from './simulation-checks.ts';
-import { invalidTimeProblems, timesInRunProblems } from './time-checks.ts';
+import { actionTextOf, actionTextsOf, planWithRunFirst, runTimedActions } from './runs.ts';
+import { invalidTimeProblems, timesInRunProblems, unknownRunProblems } from './time-checks.ts';
 
 /** Checks that the action of a `<Do>` is valid, and that its scripted run performs it. */
 function actionProblems({ attributes }: Tag, plan: Plan | null): Problem[] {
@@ -104,15 +99,18 @@ function lateTimeWarnings({ attributes }: Tag, plan: Plan): Problem[] {
   return run.staysDown || instant <= run.end ? [] : [{ ...at.location, message, isWarning: true }];
 }
 
-/** @param uses all the components of the article */
+/**
+ * @param uses all the components of the article
+ * @param plan the plan of the tag's simulation, or null if it has none
+ * @param first the run that the simulation's tag names
+ */
 export function doOrShowProblems(
   use: Tag,
   uses: readonly Tag[],
-  simulations: ArticleSimulations,
+  plan: Plan | null,
+  first: string | undefined,
 ): Problem[] {
-  const { plan, first, problems } = findReferencedSimulation(use, simulations);
   const errors = [
-    ...problems,
     ...actionProblems(use, plan),
     ...unknownRunProblems(plan, use.attributes['run']),
     ...timedActionProblems(use, plan),
@@ -121,10 +119,11 @@ export function doOrShowProblems(
     ...attentionProblems(use, plan),
   ];
   if (!plan || errors.some(({ isWarning }) => !isWarning)) return errors;
+  const { simulation } = use.attributes;
   const earlierButtons = uses
     .slice(0, uses.indexOf(use))
     .filter(({ component, section }) => component === 'Do' && section === use.section)
-    .filter((button) => findReferencedSimulation(button, simulations).plan === plan);
+    .filter(({ attributes }) => attributes['simulation']?.value === simulation?.value);
   const playedPlan = planWithRunFirst(plan, first);
   const runProblems = refusedActionProblems(use, earlierButtons, plan);
   if (runProblems.length === 0) runProblems.push(...timesInRunProblems(use.attributes, playedPlan));

@@ -1,7 +1,7 @@
 import { ActionError, formatAction, parseAction, type Plan } from '#model';
 import { catchErrorMessage, type Problem } from '../../problems.ts';
 import type { Tag } from '../table/tags.ts';
-import { actionTextsOf } from './run-reference.ts';
+import { actionTextsOf } from './runs.ts';
 
 /** Long enough for a failover to finish, and for a server to start. */
 const MINUTES_BETWEEN_ACTIONS = 10;

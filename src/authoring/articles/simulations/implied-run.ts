@@ -2,7 +2,7 @@ import type { Plan } from '#model';
 import type { Problem } from '../../problems.ts';
 import { valuesOf, writtenValueOf, type Tag } from '../table/tags.ts';
 import { resolveMoment } from './moment.ts';
-import { scheduleOf, startsWithAction } from './run-reference.ts';
+import { scheduleOf, startsWithAction } from './runs.ts';
 import { formatTime } from './time-checks.ts';
 
 /**

@@ -3,7 +3,6 @@ import {
   formatAction,
   parseAction,
   parseDuration,
-  planOf,
   type Instant,
   type Milliseconds,
   type Plan,
@@ -19,14 +18,7 @@ import {
   type Frame,
   type NarratedRun,
 } from '#presentation';
-import {
-  loadReferencedScenario,
-  runTimedActions,
-  scheduleOf,
-  scriptedRunOfLink,
-  type ScheduledAction,
-  type ScenarioNameAndFirstRun,
-} from './run-reference.ts';
+import { runTimedActions, scheduleOf, scriptedRunOfLink, type ScheduledAction } from './runs.ts';
 
 type TimeAttribute = 'at' | 'from' | 'until';
 
@@ -128,10 +120,6 @@ export function resolveMoment(plan: Plan, attributes: MomentAttributes): RunMome
     own > 0 || stop ? resultOfAction(run, own) : (eventThatDecidedOutcome(run)?.at ?? start);
   return { ...cueRun, run, from, until, at };
 }
-
-/** Resolves a cue in a scenario that is given by name. */
-export const loadMoment = (cue: ScenarioNameAndFirstRun & MomentAttributes): RunMoment =>
-  resolveMoment(planOf(loadReferencedScenario(cue)), cue);
 
 /** Returns the diagram frame of a cue's state, and the time since any first action. */
 export function frameOfMoment({ run, at }: Pick<RunMoment, 'run' | 'at'>): {

@@ -4,7 +4,7 @@ import { describeResultBriefly, type NarratedRun } from '#presentation';
 import type { Table } from '#widgets/widget.ts';
 import { unknownNameProblems, type Problem } from '../../problems.ts';
 import { loadScenario, type ScenarioLibrary } from '../../scenarios/load.ts';
-import { runTimedActions } from './run-reference.ts';
+import { runTimedActions } from './runs.ts';
 import type { Tag } from '../table/tags.ts';
 
 export function parseScenarioList(text: string): readonly string[] {

@@ -8,8 +8,7 @@ import {
   type NarratedRun,
 } from '#presentation';
 import type { Problem } from '../../problems.ts';
-import { unknownRunProblems } from './simulation-checks.ts';
-import { runAndTimeProblems } from './time-checks.ts';
+import { unknownRunProblems, runAndTimeProblems } from './time-checks.ts';
 import type { AttributeWithLocation, Tag } from '../table/tags.ts';
 
 const wrongAnswers = (text: string): readonly string[] =>

@@ -13,7 +13,7 @@ import { cueOfReading } from '../table/run-defaults.ts';
 import { getArticleSimulation, planOfSimulation, type ArticleTable } from '../table/table.ts';
 import { inReadingOrder, valuesOf, writtenValueOf, type Tag } from '../table/tags.ts';
 import { runOfCue } from './moment.ts';
-import { actionTextOf, runTimedActions, standardActions } from './run-reference.ts';
+import { actionTextOf, runTimedActions, standardActions } from './runs.ts';
 
 /** A reading that names its run is a total. One that is about a moment of a whole run follows its playback. */
 function measurementOf(tag: Tag, plan: Plan): Measurement {

@@ -1,37 +1,10 @@
-import { memoise } from '#helpers';
-import {
-  actionsOfScriptedRun,
-  formatAction,
-  parseAction,
-  parseTimedAction,
-  planOf,
-  traitsOf,
-  withServerIds,
-  type Milliseconds,
-  type Plan,
-  type Scenario,
-  type ScriptedRun,
-} from '#model';
-import { narrateRun, type NarratedRun } from '#presentation';
-import { cachedPlanOf, loadScenario } from '../../scenarios/load.ts';
-
-/** An article, its Markdown export and its embed pages all show the same runs. */
-const runOfScript = memoise((scenario: Scenario, json: string): NarratedRun => {
-  const plan = cachedPlanOf(scenario);
-  return narrateRun({
-    plan,
-    actions: actionsOfScriptedRun(plan, { do: JSON.parse(json) as string[] }),
-  });
-});
-
-const withRunFirst = memoise((scenario: Scenario, first: ScriptedRun): Scenario => ({
-  ...scenario,
-  tries: [first, ...scenario.tries.filter((other) => other !== first)],
-}));
-
-/** Simulates actions such as `0s power-off NODE1`, and returns the run with its events described. */
-export const runTimedActions = ({ scenario }: Plan, timedActions: readonly string[]): NarratedRun =>
-  runOfScript(scenario, JSON.stringify(timedActions));
+// Loads the scenario and the run that a tag names.
+import { planOf, type Scenario, type ScriptedRun } from '#model';
+import type { NarratedRun } from '#presentation';
+import { cachedPlanOf } from '../../scenarios/cached-plan.ts';
+import { loadScenario } from '../../scenarios/load.ts';
+import { resolveMoment, type MomentAttributes, type RunMoment } from './moment.ts';
+import { planWithRunFirst, runTimedActions } from './runs.ts';
 
 export interface ScenarioNameAndFirstRun {
   readonly scenario: string;
@@ -45,68 +18,9 @@ export interface ScriptedRunReference extends ScenarioNameAndFirstRun {
   readonly run?: string | undefined;
 }
 
-function withDefaultRun(scenario: Scenario, id: string | undefined): Scenario {
-  const first = scenario.tries.find((run) => run.id === id);
-  return first && first !== scenario.tries[0] ? withRunFirst(scenario, first) : scenario;
-}
-
 /** Loads a scenario and moves the scripted run named by `first` to the front. */
 export const loadReferencedScenario = ({ scenario, first }: ScenarioNameAndFirstRun): Scenario =>
-  withDefaultRun(loadScenario(scenario), first);
-
-/** Returns the plan that a simulation plays, whose `run` attribute is `first`. */
-export const planWithRunFirst = ({ scenario }: Plan, first: string | undefined): Plan =>
-  cachedPlanOf(withDefaultRun(scenario, first));
-
-/** Returns the actions of a scripted run in their standard spelling, without their times. */
-export const actionTextsOf = (plan: Plan, scriptedRun: ScriptedRun): string[] =>
-  actionsOfScriptedRun(plan, scriptedRun).map(({ action }) => formatAction(action));
-
-/** Returns timed actions in their standard spelling, so that equal runs have equal texts. */
-export const standardActions = (plan: Plan, timedActions: readonly string[]): string[] =>
-  timedActions.map((text) => {
-    const { after, action } = parseTimedAction(plan, text);
-    return `${after / 1_000}s ${formatAction(action)}`;
-  });
-
-export interface ScheduledAction {
-  /** The time since the run's first action. */
-  readonly time: Milliseconds;
-  /** The action in its standard spelling. */
-  readonly text: string;
-  readonly role: ReturnType<typeof traitsOf>['role'];
-}
-
-/** Returns a run's actions in the order in which they happen. */
-export function scheduleOf(plan: Plan, timedActions: readonly string[]): ScheduledAction[] {
-  return actionsOfScriptedRun(plan, { do: timedActions })
-    .toSorted((a, b) => a.at - b.at)
-    .map((timed, _index, [first = timed]) => ({
-      time: timed.at - first.at,
-      text: formatAction(timed.action),
-      role: traitsOf(timed.action).role,
-    }));
-}
-
-/** Returns a timed action without its time. */
-export const actionTextOf = (timedAction: string): string => timedAction.replace(/^\S+\s+/, '');
-
-/**
- * Returns the scripted run that a `<Do>` plays: the one that it names, or else the scenario's first
- * if that continues its action. Returns undefined if the link performs only its own action.
- */
-export function scriptedRunOfLink(
-  plan: Plan,
-  action: string,
-  run?: string,
-): ScriptedRun | undefined {
-  const { tries } = plan.scenario;
-  if (run !== undefined) return tries.find(({ id }) => id === run);
-  const [first, second] = tries[0]?.do ?? [];
-  if (!first || !second) return undefined;
-  const firstAction = formatAction(parseTimedAction(plan, first).action);
-  return firstAction === formatAction(parseAction(plan, action)) ? tries[0] : undefined;
-}
+  planWithRunFirst(cachedPlanOf(loadScenario(scenario)), first).scenario;
 
 /** Finds a scripted run and executes it, so that a page can show the result without playing it. */
 export function executeReferencedRun({ run, ...reference }: ScriptedRunReference): {
@@ -119,10 +33,6 @@ export function executeReferencedRun({ run, ...reference }: ScriptedRunReference
   return { scriptedRun, run: runTimedActions(plan, scriptedRun.do) };
 }
 
-/** True if a scripted run starts with an action, which need not be a valid one. */
-export function startsWithAction(plan: Plan, scriptedRun: ScriptedRun, action: string): boolean {
-  const firstAction = actionTextOf(scriptedRun.do[0] ?? '');
-  return (
-    withServerIds(plan, firstAction).toLowerCase() === withServerIds(plan, action).toLowerCase()
-  );
-}
+/** Resolves a cue in a scenario that is given by name. */
+export const loadMoment = (cue: ScenarioNameAndFirstRun & MomentAttributes): RunMoment =>
+  resolveMoment(planOf(loadReferencedScenario(cue)), cue);

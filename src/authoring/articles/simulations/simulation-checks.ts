@@ -1,16 +1,11 @@
 import type { Plan } from '#model';
-import { didYouMean } from '#model/schema';
 import type { MdxComponentDefinition } from '#widgets/widget.ts';
 import { unknownNameProblems, type Problem } from '../../problems.ts';
 import type { ScenarioLibrary } from '../../scenarios/load.ts';
 import { attentionProblems } from './attention.ts';
 import { attributeNamesOf, MDX_COMPONENTS, SIMULATION_COMPONENTS } from '../components.ts';
-import {
-  idOfSimulation,
-  scenarioNameOf,
-  type AttributeWithLocation,
-  type Tag,
-} from '../table/tags.ts';
+import { idOfSimulation, type AttributeWithLocation, type Tag } from '../table/tags.ts';
+import { scenarioNameOf } from '../table/built-in-tags.ts';
 
 export interface ArticleSimulations {
   /** Maps each simulation ID to its runnable scenario, or to null if that failed to load. */
@@ -19,19 +14,6 @@ export interface ArticleSimulations {
   readonly firstRuns: ReadonlyMap<string, string | undefined>;
   /** If a scenario failed to load, all scenario IDs. Accepting them avoids follow-on errors. */
   readonly fallbackIds: readonly string[];
-}
-
-/** Reports a `run` attribute that does not match any scripted run of the scenario. */
-export function unknownRunProblems(
-  plan: Plan | null,
-  run: AttributeWithLocation | undefined,
-): Problem[] {
-  if (!run || !plan) return [];
-  const { id: scenario, tries } = plan.scenario;
-  const ids = tries.map(({ id }) => id);
-  if (ids.includes(run.value)) return [];
-  const message = `scenario "${scenario}" has no "try" entry named "${run.value}"; ${didYouMean(run.value, ids)}`;
-  return [{ ...run.location, message }];
 }
 
 /** Checks that the scenario named in an MDX tag exists and has at least one scripted run. */

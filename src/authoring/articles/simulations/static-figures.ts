@@ -9,20 +9,16 @@ import { unknownNameProblems, type Problem } from '../../problems.ts';
 import type { ScenarioLibrary } from '../../scenarios/load.ts';
 import type { ValidatedYaml } from '../../yaml/validate.ts';
 import type { ArticleFrontMatter } from '../front-matter-schema.ts';
-import { loadMoment, type RunMoment } from './moment.ts';
-import {
-  loadReferencedScenario,
-  runTimedActions,
-  type ScriptedRunReference,
-} from './run-reference.ts';
+import { loadMoment, loadReferencedScenario, type ScriptedRunReference } from './run-reference.ts';
+import { type RunMoment } from './moment.ts';
+import { runTimedActions } from './runs.ts';
 import {
   scenarioProblems,
   findReferencedSimulation,
-  unknownRunProblems,
   type ArticleSimulations,
   type ReferencedSimulation,
 } from './simulation-checks.ts';
-import { runAndTimeProblems } from './time-checks.ts';
+import { unknownRunProblems, runAndTimeProblems } from './time-checks.ts';
 import type { AttributeWithLocation, Tag } from '../table/tags.ts';
 
 /** Identifies a point in time in a run. */

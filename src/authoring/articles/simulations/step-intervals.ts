@@ -4,7 +4,7 @@ import { startOfRun, TIME_NAMES } from '#presentation';
 import type { Problem } from '../../problems.ts';
 import { valuesOf, type Tag } from '../table/tags.ts';
 import { resolveMoment } from './moment.ts';
-import { scheduleOf } from './run-reference.ts';
+import { scheduleOf } from './runs.ts';
 import { formatTime, runAndTimeProblems } from './time-checks.ts';
 
 /** Returns the time from which a step plays, or infinity if its attributes are invalid. */

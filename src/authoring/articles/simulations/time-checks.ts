@@ -1,17 +1,29 @@
-// Checks the `at`, `from` and `until` attributes, which accept the same values in every component.
+// Checks the `run`, `at`, `from` and `until` attributes, which accept the same values in every component.
 import { DurationError, LIMITS, type Milliseconds, type Plan } from '#model';
 import { didYouMean, parseDurationWithHints } from '#model/schema';
 import { TIME_NAMES } from '#presentation';
 import { catchErrorMessage, type Problem } from '../../problems.ts';
-import { valuesOf, type Tag } from '../table/tags.ts';
+import { valuesOf, type AttributeWithLocation, type Tag } from '../table/tags.ts';
 import { MissingTimeError, resolveMoment } from './moment.ts';
-import { unknownRunProblems } from './simulation-checks.ts';
 
 type Attributes = Tag['attributes'];
 
 /** Avoids the fractions of `formatDuration`, which writes 177 s as "2.95m". */
 export const formatTime = (time: Milliseconds): string =>
   time > 0 && time % 60_000 === 0 ? `${time / 60_000}m` : `${time / 1_000}s`;
+
+/** Reports a `run` attribute that does not match any scripted run of the scenario. */
+export function unknownRunProblems(
+  plan: Plan | null,
+  run: AttributeWithLocation | undefined,
+): Problem[] {
+  if (!run || !plan) return [];
+  const { id: scenario, tries } = plan.scenario;
+  const ids = tries.map(({ id }) => id);
+  if (ids.includes(run.value)) return [];
+  const message = `scenario "${scenario}" has no "try" entry named "${run.value}"; ${didYouMean(run.value, ids)}`;
+  return [{ ...run.location, message }];
+}
 
 function describeInvalidTime(value: string): string | undefined {
   if (TIME_NAMES.includes(value)) return undefined;

@@ -10,11 +10,7 @@ import {
 import { TIME_NAMES } from '#presentation';
 import { catchErrorMessage } from '../../problems.ts';
 import { timeOfOwnAction } from '../simulations/moment.ts';
-import {
-  scheduleOf,
-  scriptedRunOfLink,
-  type ScheduledAction,
-} from '../simulations/run-reference.ts';
+import { scheduleOf, scriptedRunOfLink, type ScheduledAction } from '../simulations/runs.ts';
 import { formatTime, invalidTimeProblems } from '../simulations/time-checks.ts';
 import { valuesOf, withDefaults, writtenValueOf, type Tag } from './tags.ts';
 

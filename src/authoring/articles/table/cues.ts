@@ -6,7 +6,7 @@ import { MDX_COMPONENTS, type MdxComponentName } from '../components.ts';
 import { layersIn, parseFocus } from '../simulations/attention.ts';
 import { resolveMoment, type RunMoment } from '../simulations/moment.ts';
 import { expectedTimeOf } from '../simulations/prediction-quiz.ts';
-import { standardActions } from '../simulations/run-reference.ts';
+import { standardActions } from '../simulations/runs.ts';
 import { readingOf } from '../simulations/reading.ts';
 import type { RunState, TagCue } from './cue-types.ts';
 import { getArticleSimulation, planOfSimulation, type ArticleTable } from './table.ts';

@@ -1,6 +1,7 @@
 // Decides which figure a tag belongs to.
 import { DEFAULT_WALKTHROUGH_ID } from '#widgets/walkthrough/widget.ts';
-import { idOfSimulation, isSimulation, valuesOf, withDefaults, type Tag } from './tags.ts';
+import { idOfSimulation, valuesOf, withDefaults, type Tag } from './tags.ts';
+import { isSimulation } from './built-in-tags.ts';
 
 const CHARTS = new Set(['Still', 'Waterfall']);
 const REFERRING = new Set(['Do', 'Show', 'Predict', 'Reading', 'Parameter', ...CHARTS]);

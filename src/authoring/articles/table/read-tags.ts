@@ -4,12 +4,7 @@ import { mdxToMdast, type MdastNode } from 'satteri';
 import { didYouMean, didYouMeanOrSee } from '#model/schema';
 import type { Problem } from '../../problems.ts';
 import { ownNamesOf } from '../code/code-names.ts';
-import {
-  attributeNamesOf,
-  MDX_COMPONENT_NAMES,
-  MDX_COMPONENTS,
-  type MdxComponentName,
-} from '../components.ts';
+import { MDX_COMPONENT_NAMES, MDX_COMPONENTS, type MdxComponentName } from '../components.ts';
 import type { MdxComponentDefinition } from '#widgets/widget.ts';
 import { findOpeningTags, type HtmlTag } from '../html.ts';
 import {
@@ -26,6 +21,7 @@ import {
 import { isUnknownTag, needsClosingTag } from '../text/unknown-tag.ts';
 import { parserOptions } from '../text/syntax.ts';
 import type { ArticleFile } from '../types.ts';
+import { explainInvalidAttribute } from './attribute-checks.ts';
 import { paragraphsByNode } from './paragraphs.ts';
 import type { AttributeWithLocation, Tag } from './tags.ts';
 
@@ -62,35 +58,6 @@ const COMPONENT_SYNONYMS = new Map<string, MdxComponentName>([
   ['metric', 'Reading'],
   ['procedure', 'Walkthrough'],
 ]);
-
-/** States the range if the choices are consecutive numbers, and otherwise suggests the nearest one. */
-function suggestChoice(value: string, choices: readonly string[]): string {
-  const isRange = choices.every((choice, index) => Number(choice) === Number(choices[0]) + index);
-  return isRange
-    ? `use a whole number from ${choices[0]} to ${choices.at(-1)}`
-    : didYouMean(value, choices);
-}
-
-function explainInvalidAttribute(
-  component: string,
-  definition: MdxComponentDefinition,
-  { name, value }: MdxAttribute,
-): string | undefined {
-  if (name === undefined)
-    return `<${component}> does not support spread attributes; write each attribute as name="…"`;
-  const attributeNames = attributeNamesOf(definition);
-  if (!attributeNames.includes(name)) {
-    return `<${component}> has no attribute "${name}"; ${didYouMean(name, attributeNames, Infinity, 'attributes')}`;
-  }
-  if (typeof value === 'string') {
-    if (value.trim() === '') return `"${name}" is empty; write a value between the quotes`;
-    const choices = definition.choices?.[name];
-    return choices === undefined || choices.includes(value)
-      ? undefined
-      : `"${value}" is not a valid value for the "${name}" attribute; ${suggestChoice(value, choices)}`;
-  }
-  return `the value of "${name}" must be text in quotes; write ${name}="…"`;
-}
 
 function explainIgnoredTag(
   { name, writtenName, attributes, position }: HtmlTag,

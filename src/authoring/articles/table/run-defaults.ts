@@ -3,7 +3,7 @@
 import { ActionError, type Plan } from '#model';
 import { catchErrorMessage } from '../../problems.ts';
 import { timedActionsOf } from '../simulations/moment.ts';
-import { scheduleOf } from '../simulations/run-reference.ts';
+import { scheduleOf } from '../simulations/runs.ts';
 import { formatTime, invalidTimeProblems } from '../simulations/time-checks.ts';
 import { buttonsAmong, isRecovery, type Button } from './buttons.ts';
 import { valuesOf, withDefaults, type AttributeValues, type Tag } from './tags.ts';

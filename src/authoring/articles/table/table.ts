@@ -5,22 +5,18 @@ import { didYouMean } from '#model/schema';
 import type { DiagramLayer } from '#presentation';
 import { locateProjectContent, type ContentFolder } from '../../content-files.ts';
 import { UnknownNameError } from '../../problems.ts';
-import { cachedPlanOf, loadScenario } from '../../scenarios/load.ts';
+import { cachedPlanOf } from '../../scenarios/cached-plan.ts';
+import { loadScenario } from '../../scenarios/load.ts';
 import { scenarioNames } from '../../scenarios/names.ts';
 import { readArticleFile, articleSlugs } from '../files.ts';
 import { layersRevealedFirst } from '../simulations/attention.ts';
-import { planWithRunFirst, type ScenarioNameAndFirstRun } from '../simulations/run-reference.ts';
+import { planWithRunFirst } from '../simulations/runs.ts';
+import { type ScenarioNameAndFirstRun } from '../simulations/run-reference.ts';
 import { withFigure } from './figure-defaults.ts';
 import { readTags } from './read-tags.ts';
 import { withRuns } from './run-defaults.ts';
-import {
-  idOfSimulation,
-  inReadingOrder,
-  isSimulation,
-  scenarioNameOf,
-  writtenValueOf,
-  type Tag,
-} from './tags.ts';
+import { idOfSimulation, inReadingOrder, writtenValueOf, type Tag } from './tags.ts';
+import { isSimulation, scenarioNameOf } from './built-in-tags.ts';
 
 /** A simulation embedded in an article, with the actions and runs of its `<Do>` buttons. */
 export interface ArticleSimulation extends ScenarioNameAndFirstRun {

@@ -1,9 +1,6 @@
 // A tag is one occurrence of a built-in component in an article.
 import type { Problem } from '../../problems.ts';
-import { builtInScenarioName } from '../../scenarios/names.ts';
-import { ownNamesOf } from '../code/code-names.ts';
-import { MDX_COMPONENTS, SIMULATION_COMPONENTS, type MdxComponentName } from '../components.ts';
-import { isJsxElement, walk, type MdxNode } from '../mdx.ts';
+import type { MdxComponentName } from '../components.ts';
 
 type Location = Omit<Problem, 'message'>;
 
@@ -45,29 +42,9 @@ export const writtenValueOf = ({ attributes }: Tag, name: string): string | unde
 export const inReadingOrder = (tags: readonly Tag[]): Tag[] =>
   tags.toSorted((a, b) => a.offset - b.offset);
 
-export const isSimulation = ({ component }: Tag): boolean =>
-  SIMULATION_COMPONENTS.includes(component);
-
 /** Returns the attribute that identifies a simulation: `id` if set, otherwise `scenario`. */
 export const idOfSimulation = ({ attributes }: Tag): AttributeWithLocation | undefined =>
   attributes['id'] ?? attributes['scenario'];
-
-/** Returns the nodes of an article's tags. A node's position in this list is its row in the table. */
-export function tagNodesIn(tree: MdxNode): MdxNode[] {
-  const ownNames = ownNamesOf(tree);
-  const isBuiltIn = (name: string): boolean =>
-    Object.hasOwn(MDX_COMPONENTS, name) && !ownNames.includes(name);
-  return [...walk(tree)].filter((node) => isJsxElement(node) && isBuiltIn(node.name ?? ''));
-}
-
-/** Returns the scenario name in an MDX tag. For `<SetUp>`, it selects the built-in scenario. */
-export function scenarioNameOf(
-  { component, attributes }: Tag,
-  names?: readonly string[],
-): string | undefined {
-  const name = attributes['scenario']?.value;
-  return name !== undefined && component === 'SetUp' ? builtInScenarioName(name, names) : name;
-}
 
 /** Returns a tag with the attributes that it does not have yet. */
 export function withDefaults(tag: Tag, defaults: AttributeValues): Tag {

@@ -8,7 +8,8 @@ import {
 } from '#widgets/walkthrough/index.ts';
 import { DEFAULT_WALKTHROUGH_ID } from '#widgets/walkthrough/widget.ts';
 import { unknownNameProblems, type Problem } from '../../problems.ts';
-import { cachedPlanOf, loadBuiltInScenario, type ScenarioLibrary } from '../../scenarios/load.ts';
+import { cachedPlanOf } from '../../scenarios/cached-plan.ts';
+import { loadBuiltInScenario, type ScenarioLibrary } from '../../scenarios/load.ts';
 import type { Tag } from '../table/tags.ts';
 import { stepIntervalProblems } from '../simulations/step-intervals.ts';
 import { runAndTimeProblems } from '../simulations/time-checks.ts';
