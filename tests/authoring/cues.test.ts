@@ -164,11 +164,11 @@ test('the run and the tag that are suggested for a follow-up button are valid', 
       ),
     });
   const [problem = ''] = problemsWith('<Do action="wake NODE2">');
-  const [, entry, tag = ''] = /(\{.*\}).*(<Do action.*>)/.exec(problem) ?? [];
+  const [, entry, run = ''] = /(\{.*\}).*(run=".*")/.exec(problem) ?? [];
   expect(entry).toContain('do: [0s hang NODE2, 10m wake NODE2]');
-  expect(problemsWith(tag, `  - ${entry}`)).toEqual([]);
+  expect(problemsWith(`<Do action="wake NODE2" ${run}>`, `  - ${entry}`)).toEqual([]);
   const [withEntry] = problemsWith('<Do action="wake NODE2">', `  - ${entry}`);
-  expect(withEntry).toContain(tag);
+  expect(withEntry).toContain(run);
   expect(withEntry).not.toContain(entry);
 });
 

@@ -25,7 +25,6 @@ export function describeFollowUp(
   const actions = earlier
     .flatMap(({ attributes }) => attributes['action']?.value ?? [])
     .filter((text) => !catchErrorMessage(() => parseAction(plan, text), ActionError));
-  if (actions.length === 0) return undefined;
   actions.push(action);
   const wanted = actions.slice(-2).map((text) => formatAction(parseAction(plan, text)));
   const scripts = plan.scenario.tries.filter((script) =>
@@ -33,6 +32,7 @@ export function describeFollowUp(
   );
   const previousRun = earlier.at(-1)?.attributes['run']?.value;
   const script = scripts.find(({ id }) => id === previousRun) ?? scripts[0];
+  if (actions.length === 1 && !script) return undefined;
   const id = script?.id ?? action.trim().toLowerCase().replaceAll(/\W+/g, '-');
   const timedActions = actions.map(
     (text, index) => `${index === 0 ? '0s' : `${index * MINUTES_BETWEEN_ACTIONS}m`} ${text}`,
@@ -40,7 +40,8 @@ export function describeFollowUp(
   const entry = script
     ? ''
     : `add { id: ${id}, label: ${actions.join(' then ')}, do: [${timedActions.join(', ')}] } to the "try" list of scenario "${plan.scenario.id}", and `;
-  return `"${action}" has no effect, because a <Do> without "run" starts from the initial state; to continue after "${actions.at(-2)}", ${entry}write <Do action="${action}" run="${id}">`;
+  const aim = actions.length > 1 ? `continue after "${actions.at(-2)}"` : 'play it in its run';
+  return `"${action}" has no effect, because a button without "run" starts from the initial state; to ${aim}, ${entry}add run="${id}" to this button`;
 }
 
 /**

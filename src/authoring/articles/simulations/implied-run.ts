@@ -22,6 +22,6 @@ export function impliedRunProblems(tag: Tag, plan: Plan): Problem[] {
     (other) => other.do.length === 1 && startsWithAction(plan, other, action.value),
   );
   const alternative = singleRun ? `run="${singleRun.id}"` : 'until="next-action"';
-  const message = `<Do> plays a run that continues with "${others.join(', ')}"; to keep that, add run="${script.id}", or to play only this action, add ${alternative}`;
+  const message = `this button plays a run that continues with "${others.join(', ')}"; to keep that, add run="${script.id}", or to play only this action, add ${alternative}`;
   return [{ ...action.location, message, canPreview: true }];
 }
