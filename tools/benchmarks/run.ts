@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { rolldown } from 'rolldown';
 
 /** The benchmarks that compare this checkout with another build. */
-const COMPARISONS = ['page-load', 'scrolling'];
+const COMPARISONS = ['page-load', 'scrolling', 'embed'];
 const BENCHMARKS = ['model', 'endings', 'playground', 'log-analyzer', ...COMPARISONS, 'drag'];
 /** The release that the comparisons use by default. */
 const DEFAULT_BASELINE = 'a5c0b3ec0';

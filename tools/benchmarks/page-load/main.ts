@@ -1,4 +1,4 @@
-// Compares how two articles load, play and scroll in this checkout and in another commit or built folder.
+// Compares how two articles, or an embedded page, load, play and scroll in this checkout and in another commit or built folder.
 // ../run.ts reads the options and starts this script.
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -11,6 +11,7 @@ import { DISABLE_FEATURES_FLAG } from '../../programs/chromium-features.ts';
 import { ensureBrowser } from '../../programs/ensure-browser.ts';
 import { medianOf } from '../measure.ts';
 import { formatValue, printHeading, printMeasurement } from '../print.ts';
+import { measureEmbed, serveCompressed, type EmbedResults } from './measure-embed.ts';
 import {
   measurePage,
   measureScrolledPage,
@@ -50,6 +51,12 @@ const SCROLLING_METRICS: Metrics<keyof ScrollingResults> = [
   ['figures', 'interactive figures', ''],
 ];
 
+const EMBED_METRICS: Metrics<keyof EmbedResults> = [
+  ['firstPaint', 'first contentful paint', 'ms'],
+  ['usable', 'time until usable', 'ms'],
+  ['blockingTime', 'total blocking time', 'ms'],
+];
+
 function exitWithError(message: string): never {
   console.error(`bench: ${message}`);
   process.exit(2);
@@ -66,6 +73,7 @@ async function builtFolderOf(folderOrCommit: string): Promise<string> {
 }
 
 function serve(folder: string): Promise<string> {
+  if (benchmark === 'embed') return serveCompressed(folder);
   const missing = ARTICLES.find((article) => !existsSync(join(folder, article)));
   if (missing) exitWithError(`${folder} has no ${missing}. Build the site with that article.`);
   const port = Number(process.env['SITE_PORT'] ?? 4340);
@@ -107,7 +115,7 @@ async function compare<Name extends string>(
   metrics: Metrics<Name>,
   measure: (browser: Browser, url: string) => Promise<Record<Name, number>>,
 ): Promise<void> {
-  for (const article of ARTICLES) {
+  for (const article of benchmark === 'embed' ? ['embed/scc-two-nodes/'] : ARTICLES) {
     printHeading(`/${article} against ${against} (${conditions}, median and range of ${rounds})`);
     const baseline: Record<Name, number>[] = [];
     const current: Record<Name, number>[] = [];
@@ -122,6 +130,8 @@ async function compare<Name extends string>(
 
 if (benchmark === 'scrolling')
   await compare('main-thread CPU time', SCROLLING_METRICS, measureScrolledPage);
+else if (benchmark === 'embed')
+  await compare('slow 4G, CPU slowed 4×', EMBED_METRICS, measureEmbed);
 else await compare('1440×900, CPU slowed 4×', LOAD_METRICS, measurePage);
 await browser.close();
 // The static servers would keep the process running.
