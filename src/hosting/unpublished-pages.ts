@@ -69,7 +69,7 @@ export function removeOmittedPages(
 }
 
 function removeUnusedEmbeds(folder: string, keptScenarios: readonly string[]): void {
-  const used = new Set(keptScenarios.map((name) => `${EMBED_FOLDER}${name}/`));
+  const used = new Set([EMBED_FOLDER, ...keptScenarios.map((name) => `${EMBED_FOLDER}${name}/`)]);
   const embeds = new Map<string, string>();
   for (const { path, bytes } of readSiteFiles(folder)) {
     const url = urlPathOfPage(path);

@@ -6,8 +6,8 @@ const manuals = globSync(['README.md', 'CONTRIBUTING.md', 'docs/*.md', 'src/page
 
 const SOURCE_PATH = /(?<![\w/.-])(?:src|components|tests|tools)\/[\w./-]*[\w/]/g;
 const RELATIVE_LINK = /(?<=\]\()(?![a-z]+:|\/)[^)#\s]+/g;
-/** A placeholder such as NAME, or a file that the tutorial in docs/model.md tells its reader to create. */
-const EXAMPLE = /\b[A-Z]{4,}\b|\/fan\b/;
+/** A placeholder such as NAME, or a file that a tutorial tells its reader to create. */
+const EXAMPLE = /\b[A-Z]{4,}\b|\/(?:fan|mine)\b/;
 
 test.each(manuals)('every source path in %s exists', (file) => {
   const paths = readFileSync(file, 'utf8').match(SOURCE_PATH) ?? [];

@@ -1,29 +1,23 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import type { Plan } from '#model';
 import { CopyButton, TextToCopy } from '../../shared/controls/CopyButton.tsx';
-import { iframeHeightAttributes } from './iframe-height.ts';
+import { elementsSnippetOf, iframeSnippetOf } from './snippets.ts';
 
-interface EmbedCodeProps {
-  /** The absolute URL of the embedded page. */
-  readonly url: string;
-  readonly title: string;
+interface SnippetProps {
+  readonly kind: 'embed-code' | 'iframe-code';
+  readonly name: string;
+  readonly build: () => string | Promise<string>;
 }
 
-async function buildSnippet({ url, title }: EmbedCodeProps): Promise<string> {
-  const escapedTitle = title.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
-  const height = await iframeHeightAttributes(url);
-  return `<div style="width:100%;container-type:inline-size"><iframe src="${url}" title="${escapedTitle}" allow="clipboard-write" width="100%" ${height}></iframe></div>`;
-}
-
-/** Shows the HTML snippet that embeds a simulation in another site. */
-export function EmbedCode(props: EmbedCodeProps): VNode {
+function Snippet({ kind, name, build }: SnippetProps): VNode {
   const [snippet, setSnippet] = useState('');
   return (
     <details
-      class="embed-code"
-      onToggle={() => snippet || void buildSnippet(props).then(setSnippet)}
+      class={kind}
+      onToggle={() => snippet || void Promise.resolve(build()).then(setSnippet)}
     >
-      <summary class="menu-item">Embed this simulation</summary>
+      <summary class="menu-item">{name}</summary>
       {snippet ? (
         <>
           <TextToCopy text={snippet} />
@@ -33,5 +27,29 @@ export function EmbedCode(props: EmbedCodeProps): VNode {
         <p>Preparing the code…</p>
       )}
     </details>
+  );
+}
+
+interface EmbedCodeProps {
+  /** The absolute URL of the embedded page. */
+  readonly url: string;
+  readonly plan: Plan;
+}
+
+/** Offers the HTML that embeds a simulation in another site. */
+export function EmbedCode({ url, plan }: EmbedCodeProps): VNode {
+  return (
+    <>
+      <Snippet
+        kind="embed-code"
+        name="Embed this simulation"
+        build={() => elementsSnippetOf(url, plan)}
+      />
+      <Snippet
+        kind="iframe-code"
+        name="Embed without a script"
+        build={() => iframeSnippetOf(url, plan)}
+      />
+    </>
   );
 }

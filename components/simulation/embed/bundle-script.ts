@@ -30,16 +30,24 @@ interface EmbedScript {
   readonly hash: string;
 }
 
-async function bundle(): Promise<EmbedScript> {
+async function bundle(entry: string, define: Record<string, string> = {}): Promise<string> {
   // The input path is relative to the project root, which is Astro's working directory.
   const build = await rolldown({
-    input: 'components/simulation/embed/start.tsx',
+    input: `components/simulation/embed/${entry}`,
     platform: 'browser',
     plugins: [inlineStyles],
+    transform: { define },
+    // A module that reads files must fail the build, even if nothing calls it.
+    onLog: (level, log, report) => report(log.code === 'UNRESOLVED_IMPORT' ? 'error' : level, log),
   });
   const { output } = await build.generate({ format: 'iife', minify: true });
   await build.close();
-  const { code } = output[0];
+  return output[0].code;
+}
+
+/** The hint lets V8 compile the whole script in the background, while it downloads. */
+async function bundlePlayer(): Promise<EmbedScript> {
+  const code = `//# allFunctionsCalledOnLoad\n${await bundle('start.tsx')}`;
   return { code, hash: hash('sha256', code).slice(0, 8) };
 }
 
@@ -50,5 +58,20 @@ let script: Promise<EmbedScript> | undefined;
  * has an opaque origin, and most hosts do not send the CORS headers that it needs to load modules.
  */
 export function getBundledEmbedScript(): Promise<EmbedScript> {
-  return (script ??= bundle());
+  return (script ??= bundlePlayer());
+}
+
+export interface SiteFacts {
+  readonly name: string;
+  /** The scenarios that have an embedded page. */
+  readonly scenarios: readonly string[];
+}
+
+/** Returns `/embed.js`. It is ASCII, because a script without a charset takes that of its host's page. */
+export async function bundleSiteScript(site: SiteFacts): Promise<string> {
+  const code = await bundle('site-script.ts', { SITE: JSON.stringify(site) });
+  return code.replaceAll(
+    /[^\0-\x7f]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }

@@ -50,8 +50,18 @@ function describeHiddenParts(plan: Plan, area: Element): string {
   return above.length > 0 ? `↑ Scroll for ${describeList(above)}` : '';
 }
 
+/** Scrolls just far enough to show a part. In a frame, `scrollIntoView` would also scroll the host's page. */
+function scrollWithin(area: Element, part: Element): void {
+  const [outer, inner] = [area.getBoundingClientRect(), part.getBoundingClientRect()];
+  const { scrollMarginTop, scrollMarginBottom } = getComputedStyle(part);
+  const toTop = inner.top - Number.parseFloat(scrollMarginTop) - outer.top;
+  const toBottom = inner.bottom + Number.parseFloat(scrollMarginBottom) - outer.bottom;
+  const top = Math.min(Math.max(0, Math.min(toTop, toBottom)), Math.max(toTop, toBottom));
+  area.scrollBy({ top, behavior: prefersReducedMotion() ? 'instant' : 'smooth' });
+}
+
 /**
- * Follows a diagram that is too tall for the player’s sheet. It scrolls to a failed disk, a suspended
+ * Follows a diagram that is too tall for the player’s sheet or frame. It scrolls to a failed disk, a suspended
  * copy queue or the server of each step, and names the parts that are out of view.
  * Render it directly after the diagram.
  */
@@ -80,12 +90,7 @@ export function HiddenParts({ view }: { readonly view: SimulationView }): VNode 
     const part = area?.querySelector(target);
     if (!area || !part) return undefined;
     // The observer runs at once, and again if the part grows or the panel takes space from the diagram.
-    const observer = new ResizeObserver(() =>
-      part.scrollIntoView({
-        block: 'nearest',
-        behavior: prefersReducedMotion() ? 'instant' : 'smooth',
-      }),
-    );
+    const observer = new ResizeObserver(() => scrollWithin(area, part));
     for (const box of [area, part]) observer.observe(box);
     return () => observer.disconnect();
   }, [target]);

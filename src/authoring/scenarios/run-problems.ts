@@ -2,7 +2,7 @@ import { memoise } from '#helpers';
 import { planOf, runTry, isWordLikeId, type Scenario, type ScriptedRun } from '#model';
 import type { ScenarioProblem } from '#model/schema';
 import { describeFailedExpectations, refusalsOf } from '#presentation';
-import type { ContentFolder } from '../content-files.ts';
+import type { ContentFolder, SourceFile } from '../content-files.ts';
 import type { Problem } from '../problems.ts';
 import { describeRefusedActions } from '../refused-actions.ts';
 import { findWithheldContent } from '../withheld/index.ts';
@@ -92,8 +92,17 @@ function runProblemsIn(scenario: Scenario): RunProblem[] {
   });
 }
 
+/** Reports a scenario's unusable server names, refused actions and failed expectations. */
+export function runProblemsInFile(scenario: Scenario, file: SourceFile): Problem[] {
+  return problemsIn(scenario).map(({ path, of, ...problem }) => {
+    const { tree } = parseYaml(file);
+    const location = tree ? locationAtPath(tree, path, of) : startOfFile(file.path);
+    return { ...location, ...problem, canPreview: true };
+  });
+}
+
 /**
- * Reports unusable server names, refused actions and failed expectations in the author's scenarios.
+ * Reports those problems in the author's scenarios.
  * A scenario's embedded page offers all its runs, unless only drafts use it. Tests cover the built-in scenarios.
  */
 export function scriptedRunProblems(content: ContentFolder, { plans }: ScenarioLibrary): Problem[] {
@@ -101,12 +110,8 @@ export function scriptedRunProblems(content: ContentFolder, { plans }: ScenarioL
     const file = authorFile(content, id);
     const scenario = plans.get(id)?.scenario;
     if (!file || !scenario) return [];
-    const problems = problemsIn(scenario);
+    const problems = runProblemsInFile(scenario, file);
     const isWithheld = problems.length > 0 && findWithheldContent(content).scenarios.includes(id);
-    return problems.map(({ path, of, ...problem }) => {
-      const { tree } = parseYaml(file);
-      const location = tree ? locationAtPath(tree, path, of) : startOfFile(file.path);
-      return { ...location, ...problem, ...(isWithheld && { isWarning: true }), canPreview: true };
-    });
+    return problems.map((problem) => ({ ...problem, ...(isWithheld && { isWarning: true }) }));
   });
 }

@@ -13,12 +13,13 @@ export async function buildLibrary(
   await writeTypes(join(libraryFolder, 'types'));
 }
 
-async function writeModules(libraryFolder: string): Promise<void> {
+export async function writeModules(libraryFolder: string): Promise<void> {
   const bundle = await rolldown({
     cwd: projectRoot,
     input: {
       index: 'src/package.ts',
       scenarios: 'src/authoring/scenarios/index.ts',
+      astro: 'components/other-sites/library/index.ts',
       cli: 'src/cli/pull-the-plug.ts',
     },
     // With 'node', every entry point would import node:module, and so fail in a browser.

@@ -19,7 +19,7 @@ const projectRoot = fileURLToPath(new URL('../../../', import.meta.url));
 export const BUILD_TIMEOUT_MS = 1_200_000;
 
 /** Symlinks each package into a new node_modules folder, so that the build has its own caches. */
-function linkPackages(folder: string): void {
+export function linkPackages(folder: string): void {
   mkdirSync(folder);
   for (const name of readdirSync(join(projectRoot, 'node_modules'))) {
     if (/^\.(?!bin$)/.test(name)) continue;

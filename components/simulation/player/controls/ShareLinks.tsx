@@ -24,7 +24,7 @@ export function ShareLinks({ simulation }: ShareLinksProps): VNode {
           Open in playground
         </a>
       )}
-      {embed && <EmbedCode url={embed.href} title={simulation.plan.scenario.title} />}
+      {embed && <EmbedCode url={embed.href} plan={simulation.plan} />}
     </div>
   );
 }

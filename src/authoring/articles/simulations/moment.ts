@@ -18,6 +18,7 @@ import {
   type Frame,
   type NarratedRun,
 } from '#presentation';
+import type { Playback } from '../table/cue-types.ts';
 import { runTimedActions, scheduleOf, scriptedRunOfLink, type ScheduledAction } from './runs.ts';
 
 type TimeAttribute = 'at' | 'from' | 'until';
@@ -120,6 +121,13 @@ export function resolveMoment(plan: Plan, attributes: MomentAttributes): RunMome
     own > 0 || stop ? resultOfAction(run, own) : (eventThatDecidedOutcome(run)?.at ?? start);
   return { ...cueRun, run, from, until, at };
 }
+
+/** Returns the part of its run that a button plays. */
+export const playbackOf = ({ script, from, until }: RunMoment): Playback => ({
+  script: script?.id,
+  from,
+  until,
+});
 
 /** Returns the diagram frame of a cue's state, and the time since any first action. */
 export function frameOfMoment({ run, at }: Pick<RunMoment, 'run' | 'at'>): {

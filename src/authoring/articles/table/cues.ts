@@ -4,7 +4,7 @@ import { buildWaterfallChartBars } from '#presentation';
 import type { MdxComponentDefinition } from '#widgets/widget.ts';
 import { MDX_COMPONENTS, type MdxComponentName } from '../components.ts';
 import { layersIn, parseFocus } from '../simulations/attention.ts';
-import { resolveMoment, type RunMoment } from '../simulations/moment.ts';
+import { playbackOf, resolveMoment, type RunMoment } from '../simulations/moment.ts';
 import { expectedTimeOf } from '../simulations/prediction-quiz.ts';
 import { standardActions } from '../simulations/runs.ts';
 import { readingOf } from '../simulations/reading.ts';
@@ -30,12 +30,11 @@ const focusOf = (names: string | undefined, plans: readonly Plan[]): string[] | 
 
 const doCues: CueReader = ({ headline, diagram, focus, ...values }, { plan }) => {
   const moment = resolveMoment(plan, values);
-  const play = { script: moment.script?.id, from: moment.from, until: moment.until };
   return [
     {
       kind: 'action',
       state: stateOf(moment),
-      play,
+      play: playbackOf(moment),
       headline,
       diagram,
       focus: focusOf(focus, [plan]),

@@ -47,12 +47,15 @@ export const idOfSimulation = ({ attributes }: Tag): AttributeWithLocation | und
   attributes['id'] ?? attributes['scenario'];
 
 /** Returns a tag with the attributes that it does not have yet. */
-export function withDefaults(tag: Tag, defaults: AttributeValues): Tag {
+export function withAttributes(tag: Tag, values: AttributeValues, isDefault = false): Tag {
   const { location, attributes } = tag;
-  const added = Object.entries(defaults).flatMap(([name, value]) =>
+  const added = Object.entries(values).flatMap(([name, value]) =>
     value === undefined || attributes[name]
       ? []
-      : [[name, { value, location, isDefault: true }] as const],
+      : [[name, { value, location, isDefault }] as const],
   );
   return { ...tag, attributes: { ...attributes, ...Object.fromEntries(added) } };
 }
+
+export const withDefaults = (tag: Tag, defaults: AttributeValues): Tag =>
+  withAttributes(tag, defaults, true);

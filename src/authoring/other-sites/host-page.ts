@@ -1,0 +1,125 @@
+// Lets the tags of another Astro site's page find each other while Astro renders them.
+import { performance } from 'node:perf_hooks';
+import { setImmediate, setTimeout } from 'node:timers/promises';
+import { MDX_COMPONENTS } from '../articles/components.ts';
+import { explainInvalidAttribute } from '../articles/table/attribute-checks.ts';
+import type { AttributeValues } from '../articles/table/tags.ts';
+import { UnknownNameError } from '../problems.ts';
+import { compileHostTags, TagError, type HostTag } from './host-table.ts';
+import { loadHostPlan, nameOfScenario } from './load-scenario.ts';
+
+/** The attributes that mean something without a stage. The required one comes first. */
+const ATTRIBUTES = {
+  Simulation: ['scenario', 'caption', 'id', 'run', 'detail', 'question'],
+  Do: ['action', 'run', 'from', 'until', 'simulation'],
+  Reading: ['of', 'run', 'at', 'simulation', 'scenario'],
+} as const;
+
+/** A reading gives up on its simulation after this much idle time. A slow machine is busy, not idle. */
+const MAX_IDLE_MS = 10_000;
+
+function attributeProblemOf(component: HostTag['component'], values: object): string | undefined {
+  const [required] = ATTRIBUTES[component];
+  const optional = Object.fromEntries(ATTRIBUTES[component].map((name) => [name, '']));
+  const definition = { ...MDX_COMPONENTS[component], required: {}, optional };
+  return (
+    Object.entries(values)
+      .map(([name, value]) => explainInvalidAttribute(component, definition, { name, value }))
+      .find(Boolean) ?? (required in values ? undefined : `add the attribute ${required}="…"`)
+  );
+}
+
+const idOf = ({ values }: HostTag): string =>
+  values['id'] ?? nameOfScenario(values['scenario'] ?? '');
+
+export class HostPage {
+  readonly #root: string;
+  readonly #path: string;
+  readonly #tags: HostTag[] = [];
+  readonly #printed = new Map<HostTag, string>();
+  #compiled = { tagCount: 0, readings: new Map<HostTag, string>() };
+  #batch = 0;
+
+  /** @param root the folder of the Astro project */
+  constructor(root: string, path: string) {
+    this.#root = root;
+    this.#path = path;
+  }
+
+  /** Records a tag as Astro starts to render it. Throws for a mistake that needs no other tag. */
+  add(component: HostTag['component'], props: object): HostTag {
+    const entries = Object.entries(props).filter(
+      ([name, value]) => value !== undefined && !name.startsWith('data-astro-'),
+    );
+    const values: AttributeValues = Object.fromEntries(entries);
+    const written = { page: this.#path, component, values };
+    const problem = attributeProblemOf(component, values);
+    if (problem) throw new TagError(written, problem);
+    try {
+      const plan = values['scenario'] ? loadHostPlan(this.#root, values['scenario']) : undefined;
+      const tag = { ...written, plan, batch: this.#batch };
+      this.#tags.push(tag);
+      // Astro starts the tags inside another component later than those around it.
+      queueMicrotask(() => (this.#batch = Math.max(this.#batch, tag.batch + 1)));
+      return tag;
+    } catch (error) {
+      throw error instanceof UnknownNameError ? new TagError(written, error.message) : error;
+    }
+  }
+
+  /** Lets Astro start the other tags, and then checks all that have their simulation. Returns a reading's text. */
+  async settle(tag: HostTag): Promise<string | undefined> {
+    const start = performance.eventLoopUtilization();
+    await setImmediate();
+    while (tag.component === 'Reading' && !this.#figureOf(tag)) {
+      if (performance.eventLoopUtilization(start).idle > MAX_IDLE_MS) throw this.findStrayTag();
+      await setTimeout(20);
+    }
+    const text = this.#compile().get(tag);
+    if (text !== undefined) this.#printed.set(tag, text);
+    return text;
+  }
+
+  /** Returns the error of a tag that has no simulation. That is a mistake once the page is complete. */
+  findStrayTag(): Error | undefined {
+    const stray = this.#tags.find((tag) => !this.#figureOf(tag));
+    const ids = this.#simulations.map((simulation) => `"${idOf(simulation)}"`).join(' or ');
+    const problem = ids
+      ? `no simulation has this ID; use ${ids}`
+      : 'add a <Simulation> to the page';
+    return stray && new TagError(stray, problem);
+  }
+
+  get #simulations(): HostTag[] {
+    return this.#tags.filter(({ component }) => component === 'Simulation');
+  }
+
+  /** Returns the tag that has a tag's scenario. Throws if there is more than one. */
+  #figureOf(tag: HostTag): HostTag | undefined {
+    if (tag.plan) return tag;
+    const { simulation } = tag.values;
+    const found = this.#simulations.filter((each) => !simulation || idOf(each) === simulation);
+    if (found.length <= 1) return found[0];
+    const choices = new Set(found.map((each) => `simulation="${idOf(each)}"`));
+    const fix =
+      choices.size < found.length
+        ? 'give each <Simulation> its own id="…", and name it in simulation="…"'
+        : `add ${[...choices].join(' or ')}`;
+    throw new TagError(tag, `this page has several simulations that it could mean; ${fix}`);
+  }
+
+  #compile(): Map<HostTag, string> {
+    if (this.#compiled.tagCount === this.#tags.length) return this.#compiled.readings;
+    const groups = Map.groupBy(this.#tags, (tag) => this.#figureOf(tag));
+    const readings = new Map(
+      [...groups].flatMap(([figure, tags]) =>
+        figure ? [...compileHostTags([...new Set([figure, ...tags])])] : [],
+      ),
+    );
+    const [changed] = [...this.#printed].find(([tag, text]) => readings.get(tag) !== text) ?? [];
+    if (changed)
+      throw new TagError(changed, 'a <Do> that renders later changes this value; add run="…"');
+    this.#compiled = { tagCount: this.#tags.length, readings };
+    return readings;
+  }
+}

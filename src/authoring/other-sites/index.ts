@@ -1,0 +1,6 @@
+// What the Astro tags of the package need in Node.
+export { planWithRunFirst, runTimedActions } from '../articles/simulations/runs.ts';
+export { checkAtExit } from './check-at-exit.ts';
+export { HostPage } from './host-page.ts';
+export { nameOfScenario } from './load-scenario.ts';
+export type { HostTag } from './host-table.ts';

@@ -1,0 +1,33 @@
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'node-html-parser';
+
+/** Makes a page's styles work in a shadow root, whatever the font size of the page around it. */
+const forShadowRoot = (styles: string): string =>
+  styles
+    .replaceAll(/:root|(?<=[{},;])body(?={)/g, ':host')
+    .replaceAll(/([\d.]+)rem\b/g, (_match, size: string) => `${Number(size) * 16}px`)
+    .concat(':host{color-scheme:inherit;background:none}');
+
+/**
+ * Writes the files of `pull-the-plug/astro` that come from the site's empty embedded page. The frame
+ * has its script inside it, because another site's build renames each file. With the extension
+ * `.html`, Astro would compile it as a component, and a search indexer would read it.
+ */
+export function buildFrame(siteFolder: string, libraryFolder: string): void {
+  const read = (path: string): string => readFileSync(join(siteFolder, path), 'utf8');
+  const page = parse(read('embed/index.html'));
+  const [script = 'assets/embed.js'] = globSync('assets/embed.*.js', { cwd: siteFolder });
+  const code = read(script);
+  if (/<\/script|<!--/i.test(code)) throw new Error('The embedded script cannot be inlined.');
+  const siteOnly = 'script:not([data-frame-name]), meta[http-equiv], link[rel=alternate]';
+  for (const element of page.querySelectorAll(siteOnly)) element.remove();
+  const html = page.toString().replace('</body>', () => `<script>${code}</script></body>`);
+  writeFileSync(join(libraryFolder, 'frame.htm'), html);
+  const styles = page.querySelectorAll('style').map(({ rawText }) => rawText);
+  const still = {
+    styles: forShadowRoot(styles.join('')),
+    shapes: page.querySelector('body > [hidden]')?.toString(),
+  };
+  writeFileSync(join(libraryFolder, 'still.json'), JSON.stringify(still));
+}
