@@ -3,6 +3,7 @@ import { appendFileSync, cpSync, globSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startStaticServer } from '../../../src/cli/serve/static-server.ts';
 import { pathOf, startServer, type HostingSetup } from '../../browser/hosting/support/serve.ts';
 import {
   chromiumLaunchConfig,
@@ -12,6 +13,8 @@ import {
   type BrowserLaunchConfig,
 } from '../../engines/support/browser.ts';
 import { findWebKit } from '../../engines/support/webkit.ts';
+import { codeBlock, otherSitesGuide } from '../../package/support/guide.ts';
+import { findFreePort } from '../../support/free-port.ts';
 import { dist } from '../support/dist.ts';
 
 const PAGE = 'embed/scc-two-nodes/';
@@ -83,4 +86,23 @@ test.each(browsers)('a failover plays in a sandboxed iframe in %s', async (_, br
   expect(setups.map((setup, index) => ({ ...setup, result: results[index] }))).toEqual(
     setups.map((setup) => ({ ...setup, result: { origin: 'null', owner: 'NODE2' } })),
   );
+});
+
+const pageWithElements = (site: string): string => `<!doctype html><title>Elsewhere</title>
+${codeBlock('html', otherSitesGuide).replaceAll('https://example.org/', site)}
+<script type="module">
+  const states = [];
+  document.addEventListener('cluster-change', ({ detail: { service, owner } }) => {
+    states.push(service + ' ' + owner);
+    if (states.at(-1) === 'online NODE2')
+      fetch('/answer', { method: 'POST', body: JSON.stringify(states) });
+  });
+  document.querySelector('cluster-do').click();
+</script>`;
+
+test.each(browsers)('a button in a plain page plays a failover in %s', async (_, browser) => {
+  const server = { folder: dist, host: '127.0.0.1', port: await findFreePort(), attempts: 1 };
+  const page = pageWithElements(await startStaticServer(server));
+  const answer = await runPageInBrowser(browser, () => ['text/html', page], 400_000);
+  expect(JSON.parse(answer)).toContain('down NODE1');
 });

@@ -1,0 +1,210 @@
+// `<cluster-simulation>` and `<cluster-do>` in a plain page on another origin.
+import { brotliCompressSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
+import { loadScenario } from '#authoring';
+import { codeBlock, otherSitesGuide } from '../../package/support/guide.ts';
+import { expect } from '../support/test.ts';
+import { HOST_REQUEST, test } from './support/host-page.ts';
+
+test.use({ expectedErrors: [HOST_REQUEST], contextOptions: { reducedMotion: 'reduce' } });
+
+const HEADER_PX = 104;
+const HEADER = `<header style="position:sticky;top:0;height:${HEADER_PX}px"></header>`;
+const SPACER = '<div style="height:300px"></div>';
+
+const exampleFor = (site = ''): string =>
+  codeBlock('html', otherSitesGuide).replaceAll('https://example.org/', site);
+const scriptOf = (site = ''): string => `<script src="${site}embed.js"></script>`;
+const simulationIn = (page: Page) => page.locator('cluster-simulation');
+const stateOf = (page: Page) =>
+  page
+    .frameLocator('iframe')
+    .locator('.simulation')
+    .evaluate(({ dataset }) => Object.fromEntries(Object.entries(dataset)));
+
+test('The manual’s example plays a failure and its repair by keyboard, and moves no text @desktop', async ({
+  page,
+  baseURL,
+  openHostPage,
+}) => {
+  const frame = await openHostPage(page, `${exampleFor(baseURL)}<p>More text</p>`);
+  await expect(simulationIn(page)).toHaveAttribute('ready');
+  const shifts = await page.evaluate(() => {
+    const observer = new PerformanceObserver(() => {});
+    observer.observe({ type: 'layout-shift', buffered: true });
+    return observer.takeRecords().length;
+  });
+  expect(shifts).toBe(0);
+
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(simulationIn(page)).toHaveAttribute('owner', 'NODE2');
+  const repair = loadScenario('faults-scc').start + 600_000;
+  const instant = async (): Promise<number> => Number((await stateOf(page))['instant']);
+  expect(await instant(), 'the first button stops before the repair').toBeLessThan(repair);
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Space');
+  await expect.poll(instant).toBeGreaterThan(repair);
+
+  await test.step('The player follows the page’s theme', async () => {
+    await expect(frame.locator(':root')).toHaveAttribute('data-theme', 'light');
+    await page.addStyleTag({ content: 'body { color: #ddd; background: #111 }' });
+    await expect(frame.locator(':root')).toHaveAttribute('data-theme', 'dark');
+  });
+  await test.step('The script is small, and browsers revalidate it', async () => {
+    const response = await page.request.get('embed.js');
+    expect(response.headers()['cache-control']).toBe('no-cache');
+    expect(brotliCompressSync(await response.body()).length).toBeLessThan(5_000);
+  });
+});
+
+test('On a phone, the player fits below a sticky header, and one tap returns to the sentence @phone', async ({
+  page,
+  baseURL,
+  openHostPage,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const html = exampleFor(baseURL).replace('<p>', '<p style="width:7em">');
+  const frame = await openHostPage(page, HEADER + SPACER + html + SPACER);
+  const button = page.getByRole('button').first();
+  expect(await button.evaluate((words) => words.getClientRects().length)).toBeGreaterThan(1);
+  await page
+    .locator('cluster-do')
+    .first()
+    .evaluate((words: HTMLElement) => words.click());
+  await expect(frame.locator('[data-ending]')).toBeVisible();
+  const box = await page.locator('iframe').boundingBox();
+  expect(box?.y).toBeGreaterThanOrEqual(HEADER_PX);
+  for (const part of ['.status', '[data-server=NODE2]', '.disk-array', '.playback'])
+    await expect(frame.locator(part)).toBeInViewport({ ratio: 0.99 });
+
+  await page.getByRole('button', { name: 'Back to the text' }).tap();
+  await expect(page.locator('cluster-do').first()).toBeFocused();
+  expect((await button.boundingBox())?.y).toBeGreaterThan(HEADER_PX);
+});
+
+test('A distant frame loads for a press, and shows its first frame until its script arrives @desktop', async ({
+  page,
+  baseURL,
+  openHostPage,
+}) => {
+  const script = Promise.withResolvers<void>();
+  await page.route('**/assets/embed.*.js', (route) => script.promise.then(() => route.continue()));
+  const far = '<div style="height:9000px"></div><cluster-simulation ';
+  const frame = await openHostPage(page, exampleFor(baseURL).replace('<cluster-simulation ', far));
+  await page.waitForLoadState();
+  expect(page.frames().filter((each) => each.url().includes('/embed/'))).toEqual([]);
+  await page.locator('cluster-do').first().click();
+  await expect(page.locator('iframe')).toHaveCSS('opacity', '1');
+  await expect(frame.locator('[data-server=NODE1]')).toBeVisible();
+  await expect(page.getByRole('status')).not.toBeEmpty();
+  script.resolve();
+  await expect(simulationIn(page)).toHaveAttribute('owner', 'NODE2');
+  await expect(page.getByRole('status')).toBeEmpty();
+});
+
+test('If the frame’s page does not answer, the author’s fallback stays, with a notice @desktop', async ({
+  page,
+  baseURL,
+  openHostPage,
+}) => {
+  await page.clock.install();
+  await page.route('**/embed/*/', (route) => route.fulfill({ body: 'Not found' }));
+  await openHostPage(page, exampleFor(baseURL));
+  await expect(async () => {
+    await page.clock.fastForward(5_000);
+    expect(await page.getByRole('status').textContent()).not.toBe('');
+  }).toPass();
+  await simulationIn(page).locator('> a').click({ trial: true });
+  await expect(page.locator('iframe')).toHaveCSS('opacity', '0');
+});
+
+test('Each mistake names its fix in place, as text @desktop', async ({
+  page,
+  baseURL,
+  openHostPage,
+}) => {
+  const button = (attributes: string): string => `<cluster-do ${attributes}>Words</cluster-do>`;
+  const simulation = (name: string): string =>
+    `<cluster-simulation scenario="${name}"></cluster-simulation>`;
+  const mistakes = [
+    [button('action="power-off NODE1" rnu="power"'), /"rnu".* run,/],
+    [button('action="power-off NODE"'), /NODE1/],
+    [button('action="power-on NODE1"'), /run="power"/],
+    [button('action="power-off NODE1" run="<b>x</b>"'), /"<b>x<\/b>"/],
+    [button('action="power-off NODE1" simulation="other"'), /id="other"/],
+  ] as const;
+  const posts = [
+    mistakes.map(([html]) => html).join('') + simulation('faults-scc'),
+    button('action="power-off NODE1"'),
+    button('action="power-off NODE1"') + simulation('scc-two-node') + simulation('lrc'),
+  ];
+  await openHostPage(
+    page,
+    scriptOf(baseURL) + posts.map((post) => `<article>${post}</article>`).join(''),
+  );
+  await expect(page.locator('[problem] > .problem')).toHaveText([
+    ...mistakes.map(([, fix]) => fix),
+    /add a <cluster-simulation>/,
+    /simulation="…"/,
+    /"scc-two-nodes"/,
+    /"lrc"/,
+  ]);
+});
+
+test.describe('The messages of an earlier deployment @desktop', () => {
+  const CONNECT = { type: 'connect', run: 'power', buttons: [{ action: 'power-off NODE1' }] };
+  const PRESS = { type: 'press', button: 0 };
+  const report = (owner: string) => ({
+    type: 'report',
+    title: 'Two servers, one copy (SCC)',
+    state: { service: 'online', owner, phase: owner === 'NODE1' ? 'rest' : 'done' },
+    buttons: [{ isPlaying: false }],
+  });
+
+  test('play today’s page, if they come from its parent', async ({
+    page,
+    baseURL,
+    openHostPage,
+  }) => {
+    const listener = '<script>onmessage = ({ data }) => (window.last = data)</script>';
+    await openHostPage(page, `${listener}<iframe src="${baseURL}embed/faults-scc/"></iframe>`);
+    await page.waitForLoadState();
+    const send = (message: object) =>
+      page.evaluate((data) => frames[0]?.postMessage(data, '*'), message);
+    const last = () => page.evaluate('window.last');
+    await send(CONNECT);
+    await expect.poll(last).toMatchObject(report('NODE1'));
+    await page.frames()[1]?.evaluate(async (data) => {
+      postMessage(data, '*');
+      await new Promise((resolve) => addEventListener('message', resolve));
+    }, PRESS);
+    expect(await stateOf(page)).toMatchObject({ owner: 'NODE1', phase: 'rest', service: 'online' });
+    await send(PRESS);
+    await expect.poll(last).toMatchObject(report('NODE2'));
+  });
+
+  test('work with today’s script, if they come from its frame', async ({
+    page,
+    baseURL,
+    openHostPage,
+  }) => {
+    const body = `<script>onmessage = ({ data }) => {
+      if (data.type === 'connect' && data.run === 'power' && data.buttons[0].action === 'power-off NODE1' && !window.isPressed)
+        parent.postMessage(${JSON.stringify(report('NODE1'))}, '*');
+      if (data.type === 'press' && data.button === 0)
+        (window.isPressed = true), parent.postMessage(${JSON.stringify(report('NODE2'))}, '*');
+    }</script>`;
+    await page.route('**/embed/*/', (route) => route.fulfill({ body, contentType: 'text/html' }));
+    await openHostPage(page, exampleFor(baseURL));
+    await expect(simulationIn(page)).toHaveAttribute('owner', 'NODE1');
+    const owner = await simulationIn(page).evaluate(async (element, data) => {
+      postMessage(data, '*');
+      await new Promise((resolve) => addEventListener('message', resolve));
+      return element.getAttribute('owner');
+    }, report('NODE3'));
+    expect(owner).toBe('NODE1');
+    await page.locator('cluster-do').first().click();
+    await expect(simulationIn(page)).toHaveAttribute('owner', 'NODE2');
+  });
+});
