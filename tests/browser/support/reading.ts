@@ -1,15 +1,11 @@
 // Opens the fixture articles on which the tests of the stage, pinning and the sheet run.
 import type { Locator, Page } from '@playwright/test';
 import { fixture } from './fixtures.ts';
-import { PlayerDriver } from './player.ts';
+import { loadPlayer, type PlayerDriver } from './player.ts';
 
 /** Opens a fixture article, and waits until one of its simulations has hydrated. */
-export async function openArticle(page: Page, slug: string, id: string): Promise<PlayerDriver> {
-  await page.goto(fixture(slug));
-  const player = new PlayerDriver(page, id);
-  await player.ready();
-  return player;
-}
+export const openArticle = (page: Page, slug: string, id: string): Promise<PlayerDriver> =>
+  loadPlayer(page, fixture(slug), id);
 
 /** Returns the only simulation of an article that opens with a quiz. */
 export const openQuizArticle = (page: Page): Promise<PlayerDriver> =>

@@ -95,7 +95,7 @@ test('On a laptop, More has a legend with outlined symbols, and Share shows the 
   await expect(envelope).toHaveCSS('fill', 'rgb(255, 255, 255)');
   await page.keyboard.press('Escape');
   await pressTool(player.root, 'Share');
-  const embed = player.root.locator('.embed-code');
+  const embed = player.root.locator('.iframe-code');
   await embed.locator('summary').press('Enter');
   await expect(embed.getByRole('textbox')).toHaveValue(/calc\(/);
   await expect(embed).toBeInViewport({ ratio: 0.95 });
