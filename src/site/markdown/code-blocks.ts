@@ -1,3 +1,4 @@
+import { capitalised } from '#helpers';
 import { defineHastPlugin } from 'satteri';
 import { hastElement, type HastContent, type HastElement } from './html.ts';
 import { withoutPrompts } from './shell-prompts.ts';
@@ -19,7 +20,7 @@ const SESSION_LANGUAGES = new Set([...TEXT_LANGUAGES, 'plain', 'console', 'shell
 function labelOf(language: string): string {
   if (TEXT_LANGUAGES.includes(language)) return 'Text';
   const isAbbreviation = language.length <= 3 || /ml$|^json/.test(language);
-  return isAbbreviation ? language.toUpperCase() : language.replace(/^./, (a) => a.toUpperCase());
+  return isAbbreviation ? language.toUpperCase() : capitalised(language);
 }
 
 const textOf = (node: HastContent): string =>

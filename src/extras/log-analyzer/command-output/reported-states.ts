@@ -1,3 +1,4 @@
+import { capitalised } from '#helpers';
 import { detach } from '../reading/detach.ts';
 import { quoteEntry, type CauseMatch } from '../stated-causes/match-causes.ts';
 import type { OutputRecord } from './output-record.ts';
@@ -54,9 +55,7 @@ export class ReportedStates {
       const subject = others.length > 0 ? `${first.nouns[1]} report` : `${first.nouns[0]} reports`;
       return `${count} ${subject} ${first.state}`;
     });
-    return new Intl.ListFormat('en-GB')
-      .format(clauses)
-      .replace(/^./, (letter) => letter.toUpperCase());
+    return capitalised(new Intl.ListFormat('en-GB').format(clauses));
   }
 
   /** Finds the databases that have more than one mounted copy. */
