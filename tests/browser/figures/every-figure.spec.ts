@@ -66,10 +66,9 @@ for (const { tags, ...options } of WINDOWS)
       }) => {
         if (options.viewport === SMALLEST_STAGE && figure.smallestStage)
           await page.setViewportSize(figure.smallestStage);
-        if (figure.minPhoneWidth && options.viewport.width < figure.minPhoneWidth)
-          await page.setViewportSize({ ...options.viewport, width: figure.minPhoneWidth });
         const root = await openCase(page, id, figure.states ? '' : id);
-        const expectFit = fitCheckOf(root, figure.canGrow);
+        const wraps = options.viewport.width < (figure.minPhoneWidth ?? 0);
+        const expectFit = fitCheckOf(root, figure.canGrow || wraps);
         const isPinned =
           isMobile && (await page.locator('[data-pinning] [data-pinned]').count()) > 0;
         // On a phone, only a pinned figure follows the text.

@@ -8,8 +8,3 @@ const paragraphWith = (page: Page, selector: string): Locator =>
 export function paragraphWithAction(page: Page, simulation: string, action: string): Locator {
   return paragraphWith(page, `[data-figure-id="${simulation}"][data-do="${action}"]`);
 }
-
-/** The first paragraph that links to a glossary entry. */
-export function paragraphWithTerm(page: Page, term: string): Locator {
-  return paragraphWith(page, `.term[href$="#${term}"]`).first();
-}

@@ -1,5 +1,5 @@
 // Guards advice that could lose data if it were wrong. Each test finds its subject by anchors, links,
-// commands and product terms, so that the text around them can be reworded and reordered.
+// commands and product terms, so that the text around them can be reworded. Some also guard an order.
 /** @module-tag content */
 import { expect, test } from 'vitest';
 import { readProductComparison } from '#authoring';

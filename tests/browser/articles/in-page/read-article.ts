@@ -62,6 +62,11 @@ async function followCues(report: Report): Promise<void> {
     if (await report.waitFor(place, () => disagreementsWith(cue)))
       await report.waitFor(place, () => figureProblemsOf(cue.figure));
   }
+  const following = cuesOfPage().filter(
+    ({ on, kind, figure }) =>
+      on === 'scroll' && kind === 'marker' && (hasStage() || isPinned(figureOf(figure))),
+  );
+  if (following.length > 0 && reached.size === 0) report.add('In the text', ['no cue is reached']);
 }
 
 async function visitDiagramsInText(report: Report): Promise<void> {
