@@ -68,7 +68,7 @@ for (const { tags, ...options } of WINDOWS)
           await page.setViewportSize(figure.smallestStage);
         const root = await openCase(page, id, figure.states ? '' : id);
         const wraps = options.viewport.width < (figure.minPhoneWidth ?? 0);
-        const expectFit = fitCheckOf(root, figure.canGrow || wraps);
+        const expectFit = fitCheckOf(root, figure.canGrow, wraps);
         const isPinned =
           isMobile && (await page.locator('[data-pinning] [data-pinned]').count()) > 0;
         // On a phone, only a pinned figure follows the text.

@@ -44,13 +44,15 @@ const measure = (root: Locator, canGrow: boolean) =>
 export function fitCheckOf(
   root: Locator,
   canGrow = false,
+  textCanWrap = false,
 ): (state: string, isBrief?: boolean) => Promise<void> {
   const heights = new Map<string, number>();
   const picture = root.locator(canGrow ? '.cluster-diagram' : PICTURE).first();
   const findProblems = async (isBrief: boolean): Promise<string[]> => {
     const { mode, height, problems } = await measure(root, canGrow);
     const firstHeight = heights.getOrInsert(mode, height);
-    if (height !== firstHeight) problems.push(`is ${height} px high, not ${firstHeight} (${mode})`);
+    if (height !== firstHeight && !textCanWrap)
+      problems.push(`is ${height} px high, not ${firstHeight} (${mode})`);
     if (mode === 'pinned')
       problems.push(...(await fitProblemsOf(root.locator('xpath=ancestor::figure'))));
     problems.push(...(await findLabelProblems(picture)));
