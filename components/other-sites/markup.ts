@@ -1,4 +1,15 @@
-// The elements' shadow trees. The Astro tags also render them, so that nothing moves when the script loads.
+// The elements' shadow trees, and the styles that keep their room until the script has loaded.
+
+/** Gives an element the room's height in `--room`. Its container must be as wide as the simulation. */
+const roomHeightOf = (selector: string): string => `
+${selector}{--most:640px;--header:var(--cluster-header-height,108px);--room:clamp(400px,100svh - var(--header) - 28px,var(--most))}
+@container (width>=560px){${selector}{--most:560px}}
+@container (width>=960px){${selector}{--most:520px}}`;
+
+/** For the Astro tags, whose script is deferred. Starlight's `<Steps>` would empty a declarative shadow root. */
+export const SIMULATION_PLACEHOLDER_STYLES: string = `${roomHeightOf('cluster-simulation:not(:defined)')}
+cluster-simulation:not(:defined){display:block;height:var(--room);padding-bottom:28px;box-sizing:content-box}
+@media (scripting:none){cluster-simulation:not(:defined){height:26rem;padding:0}}`;
 
 const PROBLEM_STYLES = `
 .problem{padding:.1em .4em;border:1px solid;border-radius:4px;color:#aa2a1b;background:#fff1ee;font:14px/1.5 system-ui,sans-serif}
@@ -8,13 +19,10 @@ const PROBLEM_STYLES = `
  * The player fits the room, whose height depends only on the window. The slot shows until then. A script
  * reads the height of the page's sticky header from the scroll margin.
  */
-export const SIMULATION_MARKUP: string = `<style>
-:host{--header:var(--cluster-header-height,108px);display:block;width:100%;container-type:inline-size}
+export const SIMULATION_MARKUP: string = `<style>${roomHeightOf('div')}
+:host{display:block;width:100%;container-type:inline-size}
 :host([hidden]),:host([problem]) :is(.room,.below),[hidden],.room:has(.shown) slot{display:none!important}
-.room{--most:640px;position:relative;display:grid;place-items:safe center;grid-template:minmax(0,1fr)/minmax(0,1fr);height:clamp(400px,100svh - var(--header) - 28px,var(--most));overflow:auto;border-radius:12px;background:#8881;color:color-mix(in oklab,currentColor,currentColor);transition:color 1ms}
-@container (width>=560px){.room{--most:560px}}
-@container (width>=960px){.room{--most:520px}}
-@media (scripting:none){.room{height:auto}.below{display:none!important}}
+.room{position:relative;display:grid;place-items:safe center;grid-template:minmax(0,1fr)/minmax(0,1fr);height:var(--room);overflow:auto;border-radius:12px;background:#8881;color:color-mix(in oklab,currentColor,currentColor);transition:color 1ms}
 iframe{position:absolute;inset:0;width:100%;height:100%;border:0;opacity:0}
 .shown{opacity:1}
 .below{display:flex;gap:12px;align-items:center;height:28px;scroll-margin-top:var(--header);font:13px/16px system-ui,sans-serif}
@@ -35,5 +43,5 @@ export const BUTTON_MARKUP: string = `<style>
 [part]:focus-visible{outline:2px solid}
 @media (hover:hover){[part]:hover{text-decoration:underline}}
 :host([playing]) [part]{color:inherit;background:color-mix(in srgb,var(--accent) 30%,transparent)}
-@media (scripting:none),print{[part],[part]:hover,[part]::before,[part]::after{all:unset}}${PROBLEM_STYLES}
+@media print{[part],[part]:hover,[part]::before,[part]::after{all:unset}}${PROBLEM_STYLES}
 </style><span part="button"><slot></slot></span><span class="problem"></span>`;

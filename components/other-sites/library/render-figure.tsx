@@ -17,7 +17,7 @@ import type { PlayerProps } from '../protocol.ts';
 
 interface Figure {
   readonly player: PlayerProps;
-  /** The diagram at rest, with its styles, as the HTML of a shadow root. */
+  /** The diagram at rest, with its styles, as a whole page. */
   readonly still: string;
   /** The name and result of the simulation's run. */
   readonly title: string;
@@ -41,7 +41,9 @@ function withStyles(diagram: string): string {
     readFileSync(join(import.meta.dirname, 'still.json'), 'utf8'),
   ) as Record<'styles' | 'shapes', string>;
   const html = `<div class="simulation-figure"><div class="simulation">${diagram}</div></div>${shapes}`;
-  return `<style>${stylesUsedBy(html, styles)}</style>${html}`;
+  const centred =
+    'body{min-height:100vh;display:grid;grid-template:auto/minmax(0,1fr);align-content:center;background:var(--ground)}';
+  return `<!doctype html><style>${stylesUsedBy(html, styles)}${centred}</style>${html}`;
 }
 
 /** @param tag a `<Simulation>` that has passed its checks */

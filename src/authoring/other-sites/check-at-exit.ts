@@ -9,7 +9,7 @@ export function checkAtExit(page: HostPage): void {
     // A build that has stopped leaves its last page incomplete.
     if (code !== 0) return;
     for (const error of pages.flatMap((each) => each.findStrayTag() ?? [])) {
-      process.stderr.write(`${error.message}\n`);
+      process.stderr.write(`The build has failed. ${error.message}\n`);
       process.exitCode = 1;
     }
   });

@@ -3,4 +3,4 @@ export { planWithRunFirst, runTimedActions } from '../articles/simulations/runs.
 export { checkAtExit } from './check-at-exit.ts';
 export { HostPage } from './host-page.ts';
 export { nameOfScenario } from './load-scenario.ts';
-export type { HostTag } from './host-table.ts';
+export { TagError, type HostTag } from './host-table.ts';

@@ -2,13 +2,6 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'node-html-parser';
 
-/** Makes a page's styles work in a shadow root, whatever the font size of the page around it. */
-const forShadowRoot = (styles: string): string =>
-  styles
-    .replaceAll(/:root|(?<=[{},;])body(?={)/g, ':host')
-    .replaceAll(/([\d.]+)rem\b/g, (_match, size: string) => `${Number(size) * 16}px`)
-    .concat(':host{color-scheme:inherit;background:none}');
-
 /**
  * Writes the files of `pull-the-plug/astro` that come from the site's empty embedded page. The frame
  * has its script inside it, because another site's build renames each file. With the extension
@@ -26,7 +19,7 @@ export function buildFrame(siteFolder: string, libraryFolder: string): void {
   writeFileSync(join(libraryFolder, 'frame.htm'), html);
   const styles = page.querySelectorAll('style').map(({ rawText }) => rawText);
   const still = {
-    styles: forShadowRoot(styles.join('')),
+    styles: styles.join(''),
     shapes: page.querySelector('body > [hidden]')?.toString(),
   };
   writeFileSync(join(libraryFolder, 'still.json'), JSON.stringify(still));

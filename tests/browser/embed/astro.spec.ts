@@ -63,7 +63,7 @@ test('The manual’s example builds in a bare Astro site, and plays @desktop', a
     ['node_modules/astro/bin/astro.mjs', 'build'],
     options,
   );
-  expect(build.stderr.match(/^\/.*?>/gm), build.stderr).toEqual([
+  expect(build.stderr.match(/\/\w+\/: <.*?>/g), build.stderr).toEqual([
     '/stray/: <Do action="power-off NODE1">',
   ]);
   expect(build.exitCode, 'a button without a simulation fails the build').toBe(1);
@@ -77,7 +77,7 @@ test('The manual’s example builds in a bare Astro site, and plays @desktop', a
   await page.route('**/favicon.ico', (route) => route.fulfill());
   await page.goto(site);
   await page.getByRole('button', { name: 'pull the plug' }).click();
-  const frame = page.frameLocator('iframe');
+  const frame = page.frameLocator('iframe[src]');
   await expect(frame.locator('[data-simulation=mine]')).toHaveAttribute('data-owner', 'NODE2');
   const [outage] = /\d+/.exec(await page.locator('[data-reading]').innerText()) ?? [];
   await expect(frame.locator('.status')).toContainText(new RegExp(`${outage}\\ss`));
@@ -85,8 +85,9 @@ test('The manual’s example builds in a bare Astro site, and plays @desktop', a
   const staticPage = await browser.newPage({ javaScriptEnabled: false });
   await test.step('Without JavaScript, there is a still and the key moments', async () => {
     await staticPage.goto(site);
-    await expect(staticPage.locator('[data-server=NODE2]')).toBeVisible();
+    await expect(staticPage.frameLocator('iframe').locator('[data-server=NODE2]')).toBeVisible();
     await expect(staticPage.getByRole('listitem').first()).toBeVisible();
+    await expect(staticPage.getByText('pull the plug')).toBeVisible();
     await expect(staticPage.getByRole('button')).toHaveCount(0);
   });
   await test.step('A reading waits for a later simulation, and follows its own button', async () => {
