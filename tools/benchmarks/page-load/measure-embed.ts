@@ -59,5 +59,5 @@ export async function measureEmbed(browser: Browser, url: string): Promise<Embed
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
   await page.addInitScript(`window.results = (${watchLoad.toString()})()`);
   await page.goto(url);
-  return page.evaluate<EmbedResults>('window.results');
+  return await page.evaluate<EmbedResults>('window.results');
 }
