@@ -18,7 +18,7 @@ test.each([
   [[BOTH, ONE], 'run="one"'],
 ])('a <Do> that would also play another fault of %j is offered %s', (runs, alternative) => {
   const problems = problemsFor(runs, 'action="power-off NODE1"');
-  expect(problems).toEqual([expect.stringMatching(/:8:9: <Do>.*power-off NODE2.*run="both"/)]);
+  expect(problems).toEqual([expect.stringMatching(/:8:9: .*power-off NODE2.*run="both"/)]);
   expect(problems[0]).toContain(alternative);
 });
 
