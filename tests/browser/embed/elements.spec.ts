@@ -39,7 +39,8 @@ test('The manual’s example plays a failure and its repair by keyboard, and mov
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(simulationIn(page)).toHaveAttribute('owner', 'NODE2');
-  const repair = loadScenario('faults-scc').start + 600_000;
+  // A reader's first action happens 1 ms after the scenario's start.
+  const repair = loadScenario('faults-scc').start + 1 + 600_000;
   const instant = async (): Promise<number> => Number((await stateOf(page))['instant']);
   expect(await instant(), 'the first button stops before the repair').toBeLessThan(repair);
   await page.keyboard.press('Tab');
