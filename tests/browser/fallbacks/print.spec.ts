@@ -73,7 +73,7 @@ test('A concept figure prints its static state, and keeps the reader’s on scre
   const figure = page.locator('figure#replay-lag .picture-frame').filter({ visible: true });
   const staticText = await page.locator('figure#replay-lag .frame-verdicts').textContent();
   const verdicts = figure.locator('.frame-verdicts');
-  const action = page.locator('.adjust[data-do*="4h"]:not([data-do*="24h"])');
+  const action = page.locator('.do[data-do*="4h"]:not([data-do*="24h"])');
   await expect(action).not.toHaveAttribute('href');
   await action.scrollIntoViewIfNeeded();
   await expect(action).toHaveRole('button');
