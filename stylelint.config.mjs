@@ -1,4 +1,4 @@
-// The conventions that these rules enforce are in the Styles section of docs/architecture.md.
+// The conventions that these rules enforce are in the Styles section of docs/code/architecture.md.
 import stylelint from 'stylelint';
 import { cascadeLayers } from '#styles/cascade-layers.ts';
 import { HAS_NEEDS_CLASS, hasNeedsClass } from './tools/has-selector-rule.ts';

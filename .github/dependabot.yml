@@ -5,7 +5,7 @@ updates:
     schedule:
       interval: monthly
     ignore:
-      # docs/extending.md gives the reasons, under "Dependencies".
+      # docs/code/extending.md gives the reasons, under "Dependencies".
       - dependency-name: satteri
       - dependency-name: '@shikijs/langs'
       - dependency-name: preact

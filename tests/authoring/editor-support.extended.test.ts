@@ -35,7 +35,7 @@ function violationsIn(kind: Kind, text: string): string[] {
 }
 
 describe('JSON Schemas', () => {
-  const guide = read('docs/writing-articles.md');
+  const guide = read('docs/writing/procedures-and-exercises.md');
   const samples = {
     scenario: read('src/scenarios/scc-base.yaml'),
     exercise: /^ +title: Mail is down\n[^`]+/m.exec(guide)?.[0] ?? '',

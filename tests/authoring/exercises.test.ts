@@ -6,7 +6,10 @@ import { replayedResultOf } from '../widgets/exercise/support/replay.ts';
 import { articleSource, createTempContent, problemsForFiles } from './support/content.ts';
 
 const PATH = 'content/exercises/failed-disk.yaml';
-const manual = readFileSync(new URL('../../docs/writing-articles.md', import.meta.url), 'utf8');
+const manual = readFileSync(
+  new URL('../../docs/writing/procedures-and-exercises.md', import.meta.url),
+  'utf8',
+);
 const example = (/## Exercises.*?```yaml\n(.*?) *```/s.exec(manual)?.[1] ?? '').replaceAll(
   /^ {3}/gm,
   '',

@@ -27,7 +27,7 @@ function problemsAfterReplacing(original: string, replacement: string): string[]
 }
 
 test('the cloud witness example in the guide is valid', () => {
-  const guide = readFileSync('docs/writing-articles.md', 'utf8');
+  const guide = readFileSync('docs/writing/scenarios.md', 'utf8');
   const [, keys = ''] = /cloud witness.*\n\n```yaml\n([^`]+)```/.exec(guide) ?? [];
   expect(keys).toContain('node-and-cloud-majority');
   expect(problemsAfterReplacing('try:', `${keys}try:`)).toEqual([]);

@@ -1,4 +1,4 @@
-// Each limit is a round number about 10% above the sizes in docs/performance.md, so that it stops
+// Each limit is a round number about 10% above the sizes in docs/code/performance.md, so that it stops
 // an accident and not an ordinary edit. 1 kB is 1,000 bytes.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

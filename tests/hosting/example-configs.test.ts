@@ -60,7 +60,11 @@ test('Cloudflare adds a slash only to folders, so the relative URLs in /slides.h
 });
 
 test('no example or instruction mirrors dist, which would delete other files', () => {
-  for (const name of [...readdirSync('hosting'), '../docs/hosting.md'])
+  for (const name of [
+    ...readdirSync('hosting'),
+    '../docs/site/hosts.md',
+    '../docs/site/deploying.md',
+  ])
     expect(read(name), name).not.toMatch(/--delete|\/MIR|\/PURGE/i);
 });
 

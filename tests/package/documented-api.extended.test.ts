@@ -30,7 +30,7 @@ beforeAll(async () => {
   symlinkSync(resolve('node_modules/preact'), join(folder, 'node_modules/preact'), 'junction');
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   writeFileSync(join(folder, 'failover.ts'), codeBlock('js'));
-  const island = codeBlock('tsx', readFileSync('docs/own-components.md', 'utf8'));
+  const island = codeBlock('tsx', readFileSync('docs/writing/own-components.md', 'utf8'));
   writeFileSync(join(folder, 'PowerOff.tsx'), island);
   writeFileSync(join(folder, 'types.ts'), ENTRY_POINTS.map(importDocumentedTypes).join('\n'));
   cpSync('tests/package/support/reference.ts.txt', join(folder, 'reference.ts'));

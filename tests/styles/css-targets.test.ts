@@ -17,7 +17,7 @@ test('the CSS targets are the browsers that the README states', () => {
 });
 
 test('the CSS targets are the first versions with every feature in the browser support table', () => {
-  const guide = readFileSync('docs/architecture.md', 'utf8').replaceAll('*', '');
+  const guide = readFileSync('docs/code/architecture.md', 'utf8').replaceAll('*', '');
   const rows = [...guide.matchAll(/\| ([\d.]+) +\| ([\d.]+) +\| ([\d.]+) +\|$/gm)];
   const versions = [1, 2, 3].map((column) => Math.max(...rows.map((row) => Number(row[column]))));
   expect(cssTargets).toEqual(targetsOf(versions));

@@ -8,6 +8,6 @@ export function exampleIn(path: string, language: string): string {
 
 /** The manual's example, exactly as a reader would copy it. */
 export const DOCUMENTED_ISLAND = {
-  'content/components/PowerOff.tsx': exampleIn('docs/own-components.md', 'tsx'),
-  'content/articles/my-island.mdx': exampleIn('docs/own-components.md', 'mdx'),
+  'content/components/PowerOff.tsx': exampleIn('docs/writing/own-components.md', 'tsx'),
+  'content/articles/my-island.mdx': exampleIn('docs/writing/own-components.md', 'mdx'),
 };

@@ -46,7 +46,7 @@ function withDraftKey(path: string, text: string): string {
 }
 
 function reducedContent(): Record<string, string> {
-  const guide = readFileSync(projectPath('docs/writing-articles.md'), 'utf8');
+  const guide = readFileSync(projectPath('docs/site/setting-up.md'), 'utf8');
   return {
     ...Object.fromEntries(
       readSiteFiles(projectPath('content')).map(({ path, bytes }) => [

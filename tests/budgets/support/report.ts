@@ -39,6 +39,6 @@ export function explainExcess(measurement: Measurement): string {
   return [
     `${subject} has ${format(value)} ${budget.name}${formatParts(measurement)}, which is ${format(value - budget.limit)} over the limit.`,
     budget.advice,
-    'docs/performance.md has the usual sizes, and says when to raise a limit.',
+    'docs/code/performance.md has the usual sizes, and says when to raise a limit.',
   ].join('\n');
 }

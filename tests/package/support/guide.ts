@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 
-export const guide: string = readFileSync('docs/api.md', 'utf8');
+export const guide: string = readFileSync('docs/elsewhere/api.md', 'utf8');
 
-export const otherSitesGuide: string = readFileSync('docs/other-sites.md', 'utf8');
+export const otherSitesGuide: string = readFileSync('docs/elsewhere/other-sites.md', 'utf8');
 
 /** Returns the first code block in a language. */
 export function codeBlock(language: string, markdown: string = guide): string {

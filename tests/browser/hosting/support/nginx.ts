@@ -78,9 +78,9 @@ export const INJECT_ANALYTICS = `try_files $uri $uri/ =404;
 
 /** Returns the least that a host's policy must allow, as the hosting guide gives it. */
 export function documentedPolicy(origin: string): string {
-  const guide = readFileSync(new URL('../../../../docs/hosting.md', import.meta.url), 'utf8');
+  const guide = readFileSync(new URL('../../../../docs/site/hosts.md', import.meta.url), 'utf8');
   const policy = /^default-src .*/m.exec(guide)?.[0];
-  if (policy === undefined) throw new Error('docs/hosting.md gives no policy');
+  if (policy === undefined) throw new Error('docs/site/hosts.md gives no policy');
   return replaceEach(policy, [['https://your-domain.org', origin]]);
 }
 

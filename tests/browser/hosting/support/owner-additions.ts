@@ -17,7 +17,7 @@ import { markdownOptions } from '#site';
 import config from './original.config.mjs';
 
 const katex = { renderToString: (tex) => '<span class="formula" style="top:3px">' + tex + '</span>' };
-${exampleIn('docs/own-components.md', 'js')}
+${exampleIn('docs/writing/own-components.md', 'js')}
 const inner = {
   name: 'inner',
   hooks: { 'astro:build:done': ({ dir }) => writeFileSync(new URL('added.txt', dir), 'Added') },
