@@ -147,10 +147,7 @@ function mappedSiteOf(props: QuorumDiagramProps, site: SiteLocation) {
   const { quorumState } = props;
   const servers = serversIn(quorumState, site);
   const hasWitness = quorumState.cluster.witness === site;
-  const hasFailed =
-    servers.length > 0 &&
-    !servers.some(({ isOn }) => isOn) &&
-    !(hasWitness && quorumState.cluster.isWitnessOn);
+  const hasFailed = quorumState.cluster.unpoweredSites.includes(site);
   return {
     id: site,
     nodes: servers.map(({ id }) => id),

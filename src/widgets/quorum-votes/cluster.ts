@@ -15,6 +15,8 @@ export interface Server extends PlacedServer {
 
 export interface QuorumCluster extends SiteLayout<Server> {
   readonly isWitnessOn: boolean;
+  /** The sites that have lost power as a whole, including any fence devices. */
+  readonly unpoweredSites: readonly SiteLocation[];
   /** Whether the link between the two sites is cut. */
   readonly isCut: boolean;
   /** Whether the third site is disconnected from both main sites. */
@@ -48,6 +50,7 @@ export function buildCluster({ servers, witness, product }: QuorumDesign): Quoru
     servers: servers.map((site, index) => ({ id: `NODE${index + 1}`, site, isOn: true })),
     witness: QUORUM_PRODUCTS[product].witness === null ? null : witness,
     isWitnessOn: true,
+    unpoweredSites: [],
     isCut: false,
     isThirdSiteCut: false,
     activeSite: servers[0] ?? 'first',
@@ -72,9 +75,17 @@ function withPower(
   return servers.map((server) => (isTarget(server) ? { ...server, isOn } : server));
 }
 
-/** Applies an action without recalculating quorum. */
-export function applyActionToCluster(cluster: QuorumCluster, action: QuorumAction): QuorumCluster {
-  const { servers, witness, isWitnessOn, forcedSites } = cluster;
+/** A site has power again as soon as a node or the witness in it is powered on. */
+function withPoweredSitesRestored(cluster: QuorumCluster): QuorumCluster {
+  const { servers, witness, isWitnessOn, unpoweredSites } = cluster;
+  const hasPower = (site: SiteLocation): boolean =>
+    (isWitnessOn && witness === site) ||
+    servers.some((server) => server.isOn && server.site === site);
+  return { ...cluster, unpoweredSites: unpoweredSites.filter((site) => !hasPower(site)) };
+}
+
+function withAction(cluster: QuorumCluster, action: QuorumAction): QuorumCluster {
+  const { servers, witness, isWitnessOn, unpoweredSites, forcedSites } = cluster;
   switch (action.kind) {
     case 'power':
       return {
@@ -86,6 +97,10 @@ export function applyActionToCluster(cluster: QuorumCluster, action: QuorumActio
         ...cluster,
         servers: withPower(servers, ({ site }) => site === action.site, action.isOn),
         isWitnessOn: witness === action.site ? action.isOn : isWitnessOn,
+        unpoweredSites: [
+          ...unpoweredSites.filter((site) => site !== action.site),
+          ...(action.isOn ? [] : [action.site]),
+        ],
       };
     case 'witness':
       return { ...cluster, isWitnessOn: action.isOn };
@@ -97,3 +112,7 @@ export function applyActionToCluster(cluster: QuorumCluster, action: QuorumActio
       return { ...cluster, forcedSites: [...forcedSites, action.site], wasForced: true };
   }
 }
+
+/** Applies an action without recalculating quorum. */
+export const applyActionToCluster = (cluster: QuorumCluster, action: QuorumAction): QuorumCluster =>
+  withPoweredSitesRestored(withAction(cluster, action));

@@ -11,6 +11,7 @@ import { QUORUM_PRODUCTS, type QuorumProduct } from './products.ts';
 import {
   isBeforeRecalculation,
   isSplitBrain,
+  isWaitingForFencing,
   lostVotersOf,
   evaluatedPartitionsOf,
   type QuorumState,
@@ -120,6 +121,18 @@ function explainOutdatedConfiguration(
   return `The cluster configuration on ${describeList(partition.servers.map(({ id }) => id))} is outdated. A file share witness records the configuration’s latest version but holds no copy, so the cluster cannot form. Bring back ${describeList(current)}, or confirm that the missing nodes are off and force quorum.`;
 }
 
+/** Explains why nodes in a site without power cannot be fenced. Returns null in any other case. */
+export function explainBlockedFencing(quorumState: QuorumState): string | null {
+  const { cluster, design } = quorumState;
+  const { name, hasFencing } = QUORUM_PRODUCTS[design.product];
+  const site = cluster.servers.find((server) => cluster.unpoweredSites.includes(server.site))?.site;
+  if (!hasFencing || !site) return null;
+  const result = isWaitingForFencing(quorumState)
+    ? `${name} waits until they respond, or an administrator confirms that the nodes are off.`
+    : `The service keeps running, but ${name} cannot fence that site’s nodes.`;
+  return `The ${site} site’s fence devices have no power either. ${result}`;
+}
+
 /** Returns a phrase such as "all 5 votes" or "at least 2 of the 3 votes". */
 function describeShareOfVotes({ minVotes, votes, total, verdict }: EvaluatedPartition): string {
   if (votes === 0) return 'no votes';
@@ -142,6 +155,8 @@ function explainPartition(
   if (verdict === 'undocumented') return explainUndocumentedCase(quorumState, partition);
   const outdated = explainOutdatedConfiguration(quorumState, partition);
   if (outdated) return outdated;
+  const blockedFencing = verdict === 'quorate' && explainBlockedFencing(quorumState);
+  if (blockedFencing) return blockedFencing;
   const otherSites = sitesWithRunningNodes(partition).filter((other) => other !== site);
   const witness = describeVotingWitness(quorumState, partition, site);
   const membersText = `This site has ${describeCount(partition.servers.length, 'running node')}${witness ? ` and also has the vote of ${witness}` : ''}`;

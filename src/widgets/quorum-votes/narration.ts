@@ -1,8 +1,8 @@
 import { describeList } from '#helpers';
 import type { QuorumAction } from './cluster.ts';
-import { describeVoters } from './explanations.ts';
+import { describeVoters, explainBlockedFencing } from './explanations.ts';
 import { QUORUM_PRODUCTS } from './products.ts';
-import { evaluatedPartitionsOf, type QuorumState } from './quorum-state.ts';
+import { evaluatedPartitionsOf, isWaitingForFencing, type QuorumState } from './quorum-state.ts';
 import { quorumSubheading, sitesWithRunningNodes } from './status-text.ts';
 
 function describeAction({ design }: QuorumState, action: QuorumAction): string {
@@ -35,9 +35,10 @@ function describeStoppedSite(quorumState: QuorumState): string {
 export function narrateQuorumStep(quorumState: QuorumState): { headline: string; text: string } {
   const action = quorumState.actions.at(-1);
   const votes = quorumSubheading(quorumState).replace(/\.?$/, '.');
+  const fencing = isWaitingForFencing(quorumState) ? explainBlockedFencing(quorumState) : null;
   const voters = describeVoters(quorumState, { isBrief: true });
   return {
     headline: action ? describeAction(quorumState, action) : 'Nothing has failed',
-    text: `${describeStoppedSite(quorumState) || votes} ${voters}`.trim(),
+    text: fencing ?? `${describeStoppedSite(quorumState) || votes} ${voters}`.trim(),
   };
 }

@@ -17,7 +17,7 @@ import {
   type QuorumDesign,
   type SiteLocation,
 } from './cluster.ts';
-import { QUORUM_PRODUCTS } from './products.ts';
+import { QUORUM_PRODUCTS, type QuorumRules } from './products.ts';
 
 /** A cluster's design, the actions applied to it and the resulting state. */
 export interface QuorumState {
@@ -53,13 +53,32 @@ function serviceSiteOf({ servers }: EvaluatedPartition, activeSite: SiteLocation
   return servers.some(({ site }) => site === activeSite) ? activeSite : (first?.site ?? activeSite);
 }
 
-/** Returns the sites where the service runs: none, one, or two in a split-brain. */
-export function activeSitesOf(quorumState: QuorumState): readonly SiteLocation[] {
-  const { activeSite } = quorumState.cluster;
-  return evaluatedPartitionsOf(quorumState)
-    .filter(hasQuorum)
+/**
+ * A product with fencing moves the service only after it has fenced the previous node, and a fence
+ * device in a site without power cannot respond (Pacemaker Explained, "Fence Devices"). An
+ * administrator who forces quorum vouches for the missing nodes instead.
+ */
+function servingSitesOf(
+  { activeSite, unpoweredSites }: QuorumCluster,
+  partitions: readonly EvaluatedPartition[],
+  { hasFencing }: QuorumRules,
+): readonly SiteLocation[] {
+  const isFencingBlocked = hasFencing && unpoweredSites.includes(activeSite);
+  return partitions
+    .filter((partition) => hasQuorum(partition) && (partition.isForced || !isFencingBlocked))
     .map((partition) => serviceSiteOf(partition, activeSite));
 }
+
+/** Returns the sites where the service runs: none, one, or two in a split-brain. */
+export function activeSitesOf(quorumState: QuorumState): readonly SiteLocation[] {
+  const { cluster, design } = quorumState;
+  const product = QUORUM_PRODUCTS[design.product];
+  return servingSitesOf(cluster, evaluatedPartitionsOf(quorumState), product);
+}
+
+/** True if a partition has quorum, but cannot take over until the previous node has been fenced. */
+export const isWaitingForFencing = (quorumState: QuorumState): boolean =>
+  evaluatedPartitionsOf(quorumState).some(hasQuorum) && activeSitesOf(quorumState).length === 0;
 
 /** True if the product can force quorum and the site has running nodes that may lack quorum. */
 export function canForceQuorum(quorumState: QuorumState, site: SiteLocation): boolean {
@@ -144,9 +163,7 @@ export function applyQuorumAction(quorumState: QuorumState, action: QuorumAction
   const cluster = resolveSplitBrain(quorumState, applyActionToCluster(quorumState.cluster, action));
   const product = QUORUM_PRODUCTS[design.product];
   const partitions = evaluatePartitions(cluster, product, before);
-  const servingSites = partitions
-    .filter(hasQuorum)
-    .map((partition) => serviceSiteOf(partition, cluster.activeSite));
+  const servingSites = servingSitesOf(cluster, partitions, product);
   const activeSite = servingSites.includes(cluster.activeSite)
     ? cluster.activeSite
     : (servingSites[0] ?? cluster.activeSite);

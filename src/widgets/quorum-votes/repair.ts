@@ -1,14 +1,20 @@
 import { MAIN_SITES, type QuorumAction } from './cluster.ts';
 import { QUORUM_PRODUCTS } from './products.ts';
-import { applyQuorumAction, evaluatedPartitionsOf, type QuorumState } from './quorum-state.ts';
+import {
+  applyQuorumAction,
+  evaluatedPartitionsOf,
+  isWaitingForFencing,
+  type QuorumState,
+} from './quorum-state.ts';
 
 interface Repair {
   readonly label: string;
   readonly action: QuorumAction;
 }
 
-/** True if no partition can have quorum until an administrator acts. */
+/** True if no partition can run the service until an administrator acts. */
 export const isDownUntilRepaired = (quorumState: QuorumState): boolean =>
+  isWaitingForFencing(quorumState) ||
   evaluatedPartitionsOf(quorumState).every(
     ({ verdict }) => verdict === 'no-quorum' || verdict === 'no-nodes',
   );

@@ -6,6 +6,7 @@ import {
   activeSitesOf,
   isBeforeRecalculation,
   isSplitBrain,
+  isWaitingForFencing,
   evaluatedPartitionsOf,
   type QuorumState,
 } from './quorum-state.ts';
@@ -61,7 +62,7 @@ const reconfigurationOf = ({ design }: QuorumState): QuorumProduct['reconfigurat
 
 /** Returns the status colour of the whole cluster. */
 export function quorumToneOf(quorumState: QuorumState): Exclude<PartitionTone, 'offline'> {
-  if (isSplitBrain(quorumState)) return 'failed';
+  if (isSplitBrain(quorumState) || isWaitingForFencing(quorumState)) return 'failed';
   const tones = evaluatedPartitionsOf(quorumState).map(partitionToneOf);
   return (['online', 'pending'] as const).find((tone) => tones.includes(tone)) ?? 'failed';
 }
@@ -69,6 +70,7 @@ export function quorumToneOf(quorumState: QuorumState): Exclude<PartitionTone, '
 export function quorumHeadline(quorumState: QuorumState): string {
   const partitions = evaluatedPartitionsOf(quorumState);
   if (isSplitBrain(quorumState)) return 'Split-brain: both partitions are active';
+  if (isWaitingForFencing(quorumState)) return 'The failover is waiting for fencing';
   if (quorumState.cluster.overruledSite !== null)
     return reconfigurationOf(quorumState)
       ? 'The partitions have reconnected'
@@ -137,6 +139,8 @@ export function siteStatusOf(quorumState: QuorumState, site: SiteLocation): stri
     return siteServers.length === 1
       ? `${siteServers[0]?.id} is powered off`
       : 'Its nodes are powered off';
+  if (partition.verdict === 'quorate' && isWaitingForFencing(quorumState))
+    return 'Has quorum, but cannot take over';
   const isReplica = partition.verdict === 'quorate' && !activeSitesOf(quorumState).includes(site);
   if (isReplica && product.replicaStatus) return product.replicaStatus;
   if (partition.isForced) return product.forcedStatus ?? '';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readProductComparison } from '#authoring';
 import {
+  activeNodesOf,
   canForceQuorum,
   explainQuorumPerSite,
   explainVoteTotals,
@@ -106,6 +107,27 @@ test('the active Pacemaker node fences a failed passive node but does not take o
   const text = textOf(stateAfter('pacemaker', 2, 'none', 'power-off+NODE2'));
   expect(text).toContain('fences (powers off) the other node');
   expect(text).not.toContain('takes over');
+});
+
+// Pacemaker Explained, "Fence Devices": at least one fence device must not share power with its node.
+test.each([
+  [2, 'none', 'power-off+NODE1', ['NODE2']],
+  [2, 'none', 'power-off+first', []],
+  [2, 'none', 'power-off+second', ['NODE1']],
+  [4, 'third', 'power-off+first', []],
+  [4, 'third', 'power-off+first,power-on+NODE2', ['NODE2']],
+  [4, 'first', 'power-off+first,force-quorum+second', ['NODE3']],
+])(
+  'Pacemaker takes over only from a site that has power: %i nodes, witness %s, %s',
+  (count, witness, actions, active) => {
+    expect(activeNodesOf(stateAfter('pacemaker', count, witness, actions))).toEqual(active);
+  },
+);
+
+test('a Pacemaker site that has quorum says why it cannot take over', () => {
+  const text = textOf(stateAfter('pacemaker', 4, 'third', 'power-off+first'));
+  expect(text).toContain('Second site (3 votes): has quorum');
+  expect(text).toContain('fence devices have no power');
 });
 
 test('nodes without a vote have no quorum while another partition has a majority', () => {
