@@ -7,6 +7,7 @@ import {
   evenlySplitDesign,
   initialQuorumState,
   narrateQuorumStep,
+  quorumSubheading,
   runQuorumActionSequence,
 } from '#widgets/quorum-votes/index.ts';
 
@@ -75,6 +76,11 @@ test('the narration names the event and the node that stops', () => {
   const { headline, text } = narrateQuorumStep(quorumState);
   expect(headline).toMatch(/link.*fails/);
   expect(text).toMatch(/NODE1\) has no quorum/);
+});
+
+test('the narration of a split-brain gives only its consequence, which fits a phone', () => {
+  const state = runQuorumActionSequence('4 second windows-today cut-and-force-the-first-site');
+  expect(narrateQuorumStep(state).text).toBe(quorumSubheading(state));
 });
 
 test('the service does not fail back to a node that is powered on again', () => {

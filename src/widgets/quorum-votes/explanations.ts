@@ -271,7 +271,7 @@ function describeSplitBrainVotes(quorumState: QuorumState): string | null {
   return `Because you forced quorum, ${describeList(nodes)} ${nodes.length > 1 ? 'run' : 'runs'} as ${dropped.length > 1 ? 'separate clusters' : 'a separate cluster'}. The original cluster kept quorum and no longer counts ${nodes.length > 1 ? 'their votes' : 'this node’s vote'}.`;
 }
 
-/** Describes which members have a vote. The brief form leaves out the votes before a failure. */
+/** Describes which members have a vote. The brief form leaves out the background. */
 export function describeVoters(quorumState: QuorumState, { isBrief = false } = {}): string {
   const { cluster, assignment, design } = quorumState;
   const product: QuorumProduct = QUORUM_PRODUCTS[design.product];
@@ -296,7 +296,7 @@ export function describeVoters(quorumState: QuorumState, { isBrief = false } = {
   if (whileForced && cluster.forcedSites.length > 0) return whileForced;
   const note =
     (cluster.wasForced && afterwards) ||
-    'The total number of votes does not change when a node fails.';
+    (!isBrief && 'The total number of votes does not change when a node fails.');
   return [voters, product.voterNote, limit, note].filter(Boolean).join(' ');
 }
 

@@ -2,7 +2,12 @@ import { describeList } from '#helpers';
 import type { QuorumAction } from './cluster.ts';
 import { describeVoters, explainBlockedFencing } from './explanations.ts';
 import { QUORUM_PRODUCTS } from './products.ts';
-import { evaluatedPartitionsOf, isWaitingForFencing, type QuorumState } from './quorum-state.ts';
+import {
+  evaluatedPartitionsOf,
+  isSplitBrain,
+  isWaitingForFencing,
+  type QuorumState,
+} from './quorum-state.ts';
 import { quorumSubheading, sitesWithRunningNodes } from './status-text.ts';
 
 function describeAction({ design }: QuorumState, action: QuorumAction): string {
@@ -31,14 +36,21 @@ function describeStoppedSite(quorumState: QuorumState): string {
   return `The ${site} site (${nodes}) has no quorum, so ${withoutQuorum}.`;
 }
 
+/** The text has a fixed height, so a result that the votes do not explain leaves them out. */
+function describeResult(quorumState: QuorumState): string {
+  const fencing = isWaitingForFencing(quorumState) && explainBlockedFencing(quorumState);
+  if (fencing) return fencing;
+  const summary = quorumSubheading(quorumState).replace(/\.?$/, '.');
+  if (isSplitBrain(quorumState) || quorumState.cluster.overruledSite) return summary;
+  const voters = describeVoters(quorumState, { isBrief: true });
+  return `${describeStoppedSite(quorumState) || summary} ${voters}`;
+}
+
 /** Returns the latest event and its result, as the simple diagram narrates them. */
 export function narrateQuorumStep(quorumState: QuorumState): { headline: string; text: string } {
   const action = quorumState.actions.at(-1);
-  const votes = quorumSubheading(quorumState).replace(/\.?$/, '.');
-  const fencing = isWaitingForFencing(quorumState) ? explainBlockedFencing(quorumState) : null;
-  const voters = describeVoters(quorumState, { isBrief: true });
   return {
     headline: action ? describeAction(quorumState, action) : 'Nothing has failed',
-    text: fencing ?? `${describeStoppedSite(quorumState) || votes} ${voters}`.trim(),
+    text: describeResult(quorumState),
   };
 }
