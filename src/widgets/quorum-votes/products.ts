@@ -73,7 +73,7 @@ export const QUORUM_PRODUCTS = {
     withoutQuorum: 'it goes offline to prevent split-brain',
     uncertainStatus: 'May or may not keep quorum',
     forcedStatus: 'Running with forced quorum',
-    serviceLabel: 'Hosting the mailboxes',
+    serviceLabel: 'Serving mail',
   },
   etcd: {
     ...STATIC_MAJORITY,
@@ -161,7 +161,7 @@ export const QUORUM_PRODUCTS = {
     withoutQuorum: 'it goes offline to prevent split-brain',
     uncertainStatus: '',
     forcedStatus: 'Running with forced quorum',
-    serviceLabel: 'Hosting the mailboxes',
+    serviceLabel: 'Serving mail',
   },
 } as const satisfies Record<string, QuorumProduct>;
 
