@@ -21,6 +21,9 @@ test.each([
     'there is no recovery to show',
   ],
   ['keepalived', 'does="cut" setting="on"', 'does not support setting="on"'],
+  ['patroni', 'does="cut" at="45s"', 'use whole seconds from "0s" to "39s"'],
+  ['patroni', 'does="cut" at="soon"', 'cannot show at="soon"'],
+  ['patroni', 'does="nothing" at="5s"', 'remove "at"'],
 ])('<Fault> for %s with %s is an error', (product, attributes, message) => {
   const problems = problemsForFault(product, attributes);
   expect(problems).toEqual([expect.stringMatching(/^a\.mdx:8:\d+: the /)]);
@@ -29,6 +32,7 @@ test.each([
 
 test.each([
   ['sentinel', 'does="nothing"'],
+  ['patroni', 'does="cut" until="mended" at="45s"'],
   ['patroni', 'does="cut" setting="on" until="mended"'],
   ['pacemaker', 'does="power" setting="is silent" until="mended"'],
 ])('<Fault> for %s with %s is accepted', (product, attributes) => {

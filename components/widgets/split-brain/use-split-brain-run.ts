@@ -3,8 +3,9 @@ import { useState } from 'preact/hooks';
 import {
   parseSplitBrainShareLink,
   parseSplitBrainRun,
+  parseSplitBrainTime,
   simulateSplitBrain,
-  SPLIT_BRAIN_PRODUCTS,
+  splitBrainDurationOf,
   type NodesServingClients,
   type SplitBrainEvent,
   type SplitBrainPlaybackState,
@@ -44,8 +45,7 @@ export interface SplitBrainPlayer extends SplitBrainPlaybackState {
 /** Returns the events of a run, its length, and the times at which the step buttons stop. */
 function timelineOf(run: SplitBrainRun) {
   const events = simulateSplitBrain(run);
-  const { questionTime } = SPLIT_BRAIN_PRODUCTS[run.product];
-  const end = Math.max(questionTime, Math.ceil((events.at(-1)?.at ?? 0) * 1.3));
+  const end = splitBrainDurationOf(run);
   // The last step goes to the end, so that the timeline shows the result of the last event.
   const stops = [...new Set(events.map(({ at }) => at))].with(-1, end);
   return { events, end, stops };
@@ -99,7 +99,10 @@ export function useSplitBrainRun(product: SplitBrainProductId): SplitBrainPlayer
     save: () => () => setDisplayed({ ...displayed, isPlaying: false }),
     act: (text) => startRun(parseSplitBrainRun(product, text)),
     show: (text) =>
-      setDisplayed({ run: parseSplitBrainRun(product, text ?? ''), elapsed: Infinity }),
+      setDisplayed({
+        run: parseSplitBrainRun(product, text ?? ''),
+        elapsed: parseSplitBrainTime(text ?? '') ?? Infinity,
+      }),
   });
   const linkError = useShareLink(
     product,

@@ -5,6 +5,8 @@ export {
   nodeStatesAtTime,
   simulateSplitBrain,
   parseSplitBrainRun,
+  parseSplitBrainTime,
+  splitBrainDurationOf,
   splitBrainRepairOf,
 } from './simulate.ts';
 export type { SplitBrainEvent, NodesServingClients, SplitBrainRun } from './simulate.ts';

@@ -92,6 +92,12 @@ export function parseSplitBrainRun(product: SplitBrainProductId, text = ''): Spl
   };
 }
 
+/** Returns the seconds in text such as `cut; on; 25s`, or undefined if the text names no time. */
+export function parseSplitBrainTime(text: string): number | undefined {
+  const seconds = /(?:^|; )(\d+)s$/.exec(text)?.[1];
+  return seconds === undefined ? undefined : Number(seconds);
+}
+
 /** Returns the time of the repair, which is never before the time that the question asks about. */
 function repairTimeAfter(events: readonly SplitBrainEvent[], { product }: SplitBrainRun): number {
   const afterLastEvent = Math.ceil(events.at(-1)?.at ?? 0) + REPAIR_DELAY_SECONDS;
@@ -116,6 +122,12 @@ export function simulateSplitBrain(run: SplitBrainRun): readonly SplitBrainEvent
   return repairs
     .map((step) => ({ ...step, at: repairAt + step.at }))
     .reduce(applyStep, eventsBeforeRepair);
+}
+
+/** Returns the length of a run in seconds. It leaves time to see the result of the last event. */
+export function splitBrainDurationOf(run: SplitBrainRun): number {
+  const lastEventAt = simulateSplitBrain(run).at(-1)?.at ?? 0;
+  return Math.max(SPLIT_BRAIN_PRODUCTS[run.product].questionTime, Math.ceil(lastEventAt * 1.3));
 }
 
 /** Returns the administrator's response to the run's fault, if it has a fault that needs one. */

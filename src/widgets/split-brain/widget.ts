@@ -11,15 +11,16 @@ const settings = Object.values(SPLIT_BRAIN_PRODUCTS).flatMap(({ choices }) =>
   choices.flatMap(([, , ...nonDefaultValues]) => nonDefaultValues),
 );
 
-const stateOf: NonNullable<Widget['stateOf']> = ({
-  product = '',
-  does = 'cut',
-  setting,
-  until,
-}) => ({
+/** Names a whole run, which is what the static version shows. */
+const runOf: NonNullable<Widget['stateOf']> = ({ product = '', does = 'cut', setting, until }) => ({
   figure: product,
   state: [does, setting, until].filter(Boolean).join('; '),
 });
+
+const stateOf: NonNullable<Widget['stateOf']> = (attributes) => {
+  const { figure, state } = runOf(attributes);
+  return { figure, state: [state, attributes['at']].filter(Boolean).join('; ') };
+};
 
 /** Returns the run that the static version of `<TwoMasters>` shows, and a heading for it. */
 export function staticSplitBrainOf(attributes: WidgetUsage['attributes']): {
@@ -28,7 +29,7 @@ export function staticSplitBrainOf(attributes: WidgetUsage['attributes']): {
 } {
   const product = attributes['product'] as SplitBrainProductId;
   const { question, faults } = SPLIT_BRAIN_PRODUCTS[product];
-  const run = parseSplitBrainRun(product, stateOf(attributes).state);
+  const run = parseSplitBrainRun(product, runOf(attributes).state);
   // The question is about a network failure.
   return {
     run,
@@ -49,6 +50,7 @@ export const Fault = {
       'A setting to change before the failure. Each product has its own values. For Pacemaker, setting="15 s later" delays fencing, setting="is silent" makes the fence device fail, and setting="none" removes the fence device. For Patroni, setting="on" enables the watchdog. For Redis Sentinel, setting="2 of 4" leaves two of four Sentinels reachable, and setting="stop" rejects writes that cannot be replicated. For keepalived, setting="and tells NODE1" makes NODE2 notify NODE1 when it releases the address.',
     until:
       'Set to "mended" (the only valid value) to show how the cluster recovers after the fault is fixed.',
+    at: 'The moment that the simulation displays when the reader scrolls to the tag, in whole seconds after the failure, such as "25s". Defaults to the end. A button always plays the whole run.',
   },
   choices: {
     product: Object.keys(SPLIT_BRAIN_PRODUCTS),
@@ -73,7 +75,7 @@ export const TwoMasters = {
   choices: { product: Object.keys(SPLIT_BRAIN_PRODUCTS) },
   allowedChildren: 'nothing',
   isInteractive: true,
-  staticStateOf: stateOf,
+  staticStateOf: runOf,
   example: '<TwoMasters product="keepalived" caption="Disconnect the nodes." />',
   toMarkdown({ attributes }) {
     const { run, heading } = staticSplitBrainOf(attributes);
