@@ -5,6 +5,7 @@ import { Resource } from '../../shared/diagram/parts/servers/Resource.tsx';
 import { Server } from '../../shared/diagram/parts/servers/Server.tsx';
 import { Users } from '../../shared/diagram/parts/network/Users.tsx';
 import { HeartbeatIcons, Refusals, Requests } from '../../shared/diagram/traffic/Traffic.tsx';
+import { percent } from '../../shared/rendering/percent.ts';
 
 const LINK_LABELS: Readonly<Record<SplitBrainPicture['link'], string>> = {
   advertisements: 'Advertisements',
@@ -92,13 +93,18 @@ function Network({ picture, hasTraffic }: PictureProps): VNode {
 function Arbiters({ picture: { arbiters, fencing } }: PictureProps): VNode {
   return (
     <div class="arbiters">
-      {arbiters.map(({ name, statusText, tone, cables }, index) => (
+      {arbiters.map(({ name, statusText, tone, cables, lease }, index) => (
         <div key={index} class="arbiter" data-shared={cables.length > 1}>
           {cables.map((state, cable) => (
             <span key={cable} class="wire-part" data-state={state} />
           ))}
           <span class="witness-box" data-tone={tone}>
             <b>{name}</b> <i>{statusText}</i>
+            {lease && (
+              <svg class="lease-left" aria-hidden="true">
+                <rect width={percent(lease.secondsLeft / lease.fullSeconds)} height="100%" />
+              </svg>
+            )}
           </span>
         </div>
       ))}

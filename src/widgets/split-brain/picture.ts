@@ -1,11 +1,13 @@
 import type { ConnectionView, DisplayStatus } from '#presentation';
 import { describeServingNodes, NODE_STATE_DISPLAY, SERVING_NODE_LABELS } from './labels.ts';
+import { leaseCountdownAt, type LeaseCountdown } from './lease.ts';
 import { SPLIT_BRAIN_PRODUCTS } from './products.ts';
 import {
   isLinkedAtTime,
   nodesServingClients,
   nodeStatesAtTime,
   simulateSplitBrain,
+  splitBrainDurationOf,
   faultAtTime,
   type NodesServingClients,
   type SplitBrainEvent,
@@ -38,6 +40,7 @@ interface Arbiter extends PartState {
   readonly name: string;
   /** One cable for a node's own fence device, and two for a service that both nodes use. */
   readonly cables: readonly CableState[];
+  readonly lease?: LeaseCountdown | undefined;
 }
 
 /** Everything that the diagram shows at one time. */
@@ -139,18 +142,23 @@ function sharedArbitersOf(
   { product, fault }: SplitBrainRun,
   past: readonly SplitBrainEvent[],
   isLinked: boolean,
+  lease: LeaseCountdown | undefined,
 ): readonly Arbiter[] {
   const { arbiter } = SPLIT_BRAIN_PRODUCTS[product].diagramLabels;
   if (!arbiter) return [];
   const { name } = arbiter;
   if (fault === 'stop-etcd')
     return [{ name, tone: 'failed', statusText: 'not responding', cables: ['no-link', 'no-link'] }];
-  const statusText = past.findLast((event) => event.arbiter)?.arbiter ?? arbiter.statusText;
+  const status = past.findLast((event) => event.arbiter)?.arbiter ?? arbiter.statusText;
+  const statusText = lease ? `${status}: ${Math.ceil(lease.secondsLeft)} s left` : status;
   const firstCable = fault === 'hang' ? 'no-link' : undefined;
-  return [{ name, statusText, tone: 'online', cables: [isLinked ? firstCable : 'cut', undefined] }];
+  const cables = [isLinked ? firstCable : 'cut', undefined] as const;
+  return [{ name, statusText, tone: lease?.isOverdue ? 'pending' : 'online', cables, lease }];
 }
 
-export function splitBrainPictureAt(run: SplitBrainRun, seconds: number): SplitBrainPicture {
+/** Returns the picture at a number of seconds since the fault, or at the run's end if that is earlier. */
+export function splitBrainPictureAt(run: SplitBrainRun, time: number): SplitBrainPicture {
+  const seconds = run.fault ? Math.min(time, splitBrainDurationOf(run)) : 0;
   const { address, duplicateAddressWarning, link, hasFenceDevices } =
     SPLIT_BRAIN_PRODUCTS[run.product].diagramLabels;
   const past = simulateSplitBrain(run).filter(({ at }) => at <= seconds);
@@ -158,6 +166,7 @@ export function splitBrainPictureAt(run: SplitBrainRun, seconds: number): SplitB
   const serving = nodesServingClients(nodes);
   const isLinked = isLinkedAtTime(run, seconds);
   const present = { ...run, fault: faultAtTime(run, seconds) };
+  const lease = leaseCountdownAt(run, past, seconds);
   const misdirected = nodes.first === 'no-traffic' ? 'Traffic still goes to NODE2' : '';
   return {
     serving,
@@ -172,7 +181,7 @@ export function splitBrainPictureAt(run: SplitBrainRun, seconds: number): SplitB
     isLinked,
     ...(hasFenceDevices
       ? fenceDevicesOf(run, past)
-      : { arbiters: sharedArbitersOf(present, past, isLinked), fencing: [] }),
+      : { arbiters: sharedArbitersOf(present, past, isLinked, lease), fencing: [] }),
   };
 }
 

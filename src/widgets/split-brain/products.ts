@@ -207,6 +207,8 @@ const pacemaker: SplitBrainProduct = {
   },
 };
 
+const PATRONI_LEASE = { seconds: 30, renewalSeconds: 10 };
+
 const patroni: SplitBrainProduct = {
   name: 'Patroni',
   diagramLabels: {
@@ -222,6 +224,7 @@ const patroni: SplitBrainProduct = {
   question: () =>
     'A network partition separates NODE1 and some of its clients from the rest of the network. Which node accepts writes 25 seconds later?',
   questionTime: 25,
+  lease: PATRONI_LEASE,
   faults: {
     cut: 'Disconnect NODE1 from both etcd and NODE2',
     hang: 'Freeze Patroni on NODE1',
@@ -252,7 +255,7 @@ const patroni: SplitBrainProduct = {
       why: 'Patroni is frozen, so it has not reset the watchdog.',
     },
     {
-      at: 30,
+      at: PATRONI_LEASE.seconds,
       applies: fault !== 'stop-etcd',
       second: 'active',
       arbiter: 'NODE2 holds the lease',
@@ -263,7 +266,7 @@ const patroni: SplitBrainProduct = {
           : 'NODE1 stopped accepting writes before the lease expired, so there is no split-brain.',
     },
     {
-      at: 30,
+      at: PATRONI_LEASE.seconds,
       applies: fault === 'stop-etcd',
       text: 'NODE2 cannot take over',
       why: 'Neither node can acquire the leader lease while etcd is down, so PostgreSQL stays read-only.',
@@ -273,6 +276,7 @@ const patroni: SplitBrainProduct = {
       at: 10,
       applies: fault === 'stop-etcd',
       first: 'active',
+      arbiter: 'NODE1 holds the lease',
       text: 'NODE1 holds the lease again and accepts writes',
       why: 'An up-to-date replica could also acquire the lease. The simulation assumes that NODE1 is first.',
     },

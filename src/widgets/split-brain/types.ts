@@ -80,6 +80,8 @@ export interface SplitBrainProduct {
   /** Asks which node serves clients `questionTime` seconds after a link failure. */
   readonly question: (settings: SplitBrainSettings) => string;
   readonly questionTime: number;
+  /** How long the primary's lease lasts, and how often the primary renews it. */
+  readonly lease?: { readonly seconds: number; readonly renewalSeconds: number };
   /** The button label of each available fault. */
   readonly faults: Readonly<Partial<Record<SplitBrainFault, string>>>;
   /** Descriptions of the faults that affect this product differently from the others. */
