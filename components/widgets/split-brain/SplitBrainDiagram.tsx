@@ -6,6 +6,7 @@ import { Server } from '../../shared/diagram/parts/servers/Server.tsx';
 import { Users } from '../../shared/diagram/parts/network/Users.tsx';
 import { HeartbeatIcons, Refusals, Requests } from '../../shared/diagram/traffic/Traffic.tsx';
 import { percent } from '../../shared/rendering/percent.ts';
+import { WritesRow } from './WritesRow.tsx';
 
 const LINK_LABELS: Readonly<Record<SplitBrainPicture['link'], string>> = {
   advertisements: 'Advertisements',
@@ -138,6 +139,7 @@ export function SplitBrainDiagram({ picture, hasTraffic = false }: PictureProps)
                   {...resource}
                 />
               ))}
+              {node.writes && <WritesRow {...node.writes} />}
             </div>
           </Server>
         ))}

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import {
   describeServingNodes,
+  describeWrites,
   formatSplitBrainShareLink,
   nodeStatesAtTime,
   nodesServingClients,
@@ -11,6 +12,7 @@ import {
   splitBrainPictureAt,
   splitBrainRepairOf,
   type SplitBrainFault,
+  type SplitBrainPicture,
   type SplitBrainProductId,
 } from '#widgets/split-brain/index.ts';
 import { ExplanationList } from '../../shared/controls/ExplanationList.tsx';
@@ -54,6 +56,13 @@ function costOf(player: SplitBrainPlayer): Cost {
     tone: seconds > 0 ? 'failed' : undefined,
   };
 }
+
+const dataLossOf = ({ nodes }: SplitBrainPicture): Cost[] =>
+  nodes.flatMap(({ writes }) =>
+    writes?.isLost
+      ? { name: 'data', label: 'Data lost', value: describeWrites(writes), tone: 'failed' }
+      : [],
+  );
 
 /** Shows the question, and then the latest events and the verdict on the reader's answer. */
 function Narration(player: SplitBrainPlayer): VNode {
@@ -165,7 +174,7 @@ export function SplitBrainSimulation({
       <StatusBand
         tone={serving === 'both' || serving === 'neither' ? 'failed' : 'online'}
         headline={describeServingNodes(serving)}
-        costs={run.fault ? [costOf(player)] : []}
+        costs={run.fault ? [costOf(player), ...dataLossOf(picture)] : []}
       />
       <TrafficArea>
         <SplitBrainDiagram picture={picture} hasTraffic />

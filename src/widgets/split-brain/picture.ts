@@ -15,6 +15,7 @@ import {
 } from './simulate.ts';
 import { holdsAddress, isDown, messagesFrom, requestsTo, type NodeTraffic } from './traffic.ts';
 import type { LinkTraffic, NodePairState, SplitBrainNodeState } from './types.ts';
+import { describeWrites, unreplicatedWritesOf, type UnreplicatedWrites } from './writes.ts';
 
 type NodeKey = keyof NodePairState;
 type CableState = ConnectionView['state'] | undefined;
@@ -43,10 +44,15 @@ interface Arbiter extends PartState {
   readonly lease?: LeaseCountdown | undefined;
 }
 
+interface NodeData {
+  /** Undefined if the product does not replicate data. */
+  readonly writes: UnreplicatedWrites | undefined;
+}
+
 /** Everything that the diagram shows at one time. */
 export interface SplitBrainPicture {
   readonly serving: NodesServingClients;
-  readonly nodes: readonly (PictureNode & NodeTraffic)[];
+  readonly nodes: readonly (PictureNode & NodeTraffic & NodeData)[];
   readonly address: string;
   /** The problem with the address, or an empty string. */
   readonly warning: string;
@@ -174,6 +180,7 @@ export function splitBrainPictureAt(run: SplitBrainRun, time: number): SplitBrai
       ...pictureNodeOf(present, nodes, node),
       requests: requestsTo(node, past),
       messages: messagesFrom(node, nodes, link, isLinked),
+      writes: link === 'replication' ? unreplicatedWritesOf(node, run, past, seconds) : undefined,
     })),
     address,
     warning: serving === 'both' ? duplicateAddressWarning : misdirected,
@@ -192,6 +199,11 @@ export function describeSplitBrainPicture(picture: SplitBrainPicture): string {
     describeServingNodes(serving),
     warning,
     ...nodes.map(({ id, statusText }) => `${id}: ${statusText}`),
+    ...nodes.map(({ id, writes }) =>
+      writes?.seconds
+        ? `${id} has ${writes.isLost ? 'lost' : 'not replicated'} ${describeWrites(writes)}`
+        : '',
+    ),
     `The link between the nodes is ${isLinked ? 'up' : 'down'}`,
     ...arbiters.map(({ name, statusText }) => `${name}: ${statusText}`),
     ...fencing.map(({ text }) => text),
