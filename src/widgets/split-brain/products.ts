@@ -31,7 +31,7 @@ const keepalived: SplitBrainProduct = {
       at: 3.6,
       second: 'active',
       text: 'NODE2 misses three VRRP advertisements and takes over the IP address',
-      why: 'NODE2 cannot tell a failed link from a failed server, and nothing fences NODE1.',
+      why: 'NODE2 cannot tell a failed link from a failed server, and nothing stops NODE1.',
     },
     {
       at: 6,
