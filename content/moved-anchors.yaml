@@ -292,13 +292,17 @@ starting-again:
   starting-forced-story: starting-forced-run-forced
 
 two-masters:
-  ask-nobody: keepalived-failover-without-fencing
-  switch-the-other-off: pacemaker-fencing-with-stonith
-  a-lease-that-ends-by-itself: patroni-a-leader-lease-and-a-watchdog
-  let-others-decide: redis-sentinel-failover-by-majority-vote
+  ask-nobody: failover-with-a-virtual-ip-address
+  switch-the-other-off: how-fencing-prevents-split-brain
+  a-lease-that-ends-by-itself: how-a-lease-stops-the-old-primary
+  let-others-decide: why-a-majority-vote-cannot-stop-the-old-primary
   whose-writes-are-thrown-away: recovering-from-split-brain
   at-the-keyboard: recommended-settings
-  what-this-article-left-out: summary
+  keepalived-failover-without-fencing: failover-with-a-virtual-ip-address
+  pacemaker-fencing-with-stonith: how-fencing-prevents-split-brain
+  patroni-a-leader-lease-and-a-watchdog: how-a-lease-stops-the-old-primary
+  redis-sentinel-failover-by-majority-vote: why-a-majority-vote-cannot-stop-the-old-primary
+  what-this-article-left-out: limits-of-the-simulations
   where-the-idea-lives-now: summary
 
 votes:

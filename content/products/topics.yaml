@@ -103,19 +103,19 @@
   terms: [fencing, split-brain, persistent-reservation]
   simulations:
     - title: Disconnect two nodes that can fence each other
-      link: /articles/two-masters/#pacemaker-fencing-with-stonith
+      link: /articles/two-masters/#how-fencing-prevents-split-brain
       subject: Pacemaker
       product: pacemaker
     - title: Disconnect two nodes that share a virtual IP address
-      link: /articles/two-masters/#keepalived-failover-without-fencing
+      link: /articles/two-masters/#failover-with-a-virtual-ip-address
       subject: Keepalived
       product: keepalived
     - title: Isolate the primary until its leader lock expires
-      link: /articles/two-masters/#patroni-a-leader-lease-and-a-watchdog
+      link: /articles/two-masters/#how-a-lease-stops-the-old-primary
       subject: Patroni
       product: patroni
     - title: Isolate the master
-      link: /articles/two-masters/#redis-sentinel-failover-by-majority-vote
+      link: /articles/two-masters/#why-a-majority-vote-cannot-stop-the-old-primary
       subject: Redis Sentinel
       product: redis-sentinel
 
@@ -229,7 +229,7 @@
       link: /articles/cluster-continuous-replication/#divergence-when-the-failed-node-returns
       subject: Exchange 2007 cluster continuous replication
     - title: Isolate the master, and then reconnect it
-      link: /articles/two-masters/#redis-sentinel-failover-by-majority-vote
+      link: /articles/two-masters/#why-a-majority-vote-cannot-stop-the-old-primary
       subject: Redis Sentinel
       product: redis-sentinel
 
