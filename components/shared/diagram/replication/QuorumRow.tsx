@@ -11,13 +11,11 @@ interface QuorumRowProps {
   /** The IDs of the two nodes. */
   readonly left: string;
   readonly right: string;
-  /** True while a node is trying to get quorum. */
-  readonly isDeciding: boolean;
 }
 
 /** Draws each node's vote below it, the witness between them, and the total. */
 export const QuorumRow = memo((props: QuorumRowProps): VNode => {
-  const { votes, witness, left, right, isDeciding } = props;
+  const { votes, witness, left, right } = props;
   const { voters, counted, total, needed, tone, isForced } = votes;
   const voteOf = (id: string): VoteView['state'] | undefined =>
     voters.find((voter) => voter.id === id)?.state;
@@ -27,7 +25,7 @@ export const QuorumRow = memo((props: QuorumRowProps): VNode => {
     </span>
   );
   return (
-    <div class="quorum-row" data-deciding={isDeciding || undefined}>
+    <div class="quorum-row">
       {nodeVote(left)}
       {witness ? (
         <Witness

@@ -145,13 +145,7 @@ export function ReplicationLayout({ copy, ...props }: ReplicationLayoutProps): V
       )}
       {backup?.job && <Backup backup={backup} />}
       {votes && !isSmall && (
-        <QuorumRow
-          votes={votes}
-          witness={witness}
-          left={sides[0].node}
-          right={sides[1].node}
-          isDeciding={nodes.some(({ activity }) => activity === 'arbitrating')}
-        />
+        <QuorumRow votes={votes} witness={witness} left={sides[0].node} right={sides[1].node} />
       )}
       {dataLoss && !isLive && <DataLoss {...dataLoss} />}
       {!isSmall && <LogLegend isClustered={design === 'cluster'} />}

@@ -35,8 +35,8 @@ test('Each simulation shows the parts and runs that its text names @desktop', as
     );
   });
 
-  await test.step('the votes of CCR stay hidden until the text introduces them', async () => {
-    await scrollToReadingLine(page.getByText('This paragraph names the witness'));
+  await test.step('the votes of CCR appear when the text introduces them, and stay', async () => {
+    await scrollToReadingLine(page.getByText('This paragraph is about something else'));
     await expect(player('ccr').locator('.quorum-row')).toHaveCSS('opacity', '1');
     await scrollToReadingLine(page.getByText('This paragraph comes before the votes'));
     await expect(player('ccr').locator('.quorum-row')).toHaveCSS('opacity', '0');
