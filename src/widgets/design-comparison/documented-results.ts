@@ -25,6 +25,14 @@ const SITE_LOST = documented('one-room', {
   lossText: 'Mail can be restored only from an off-site backup',
 });
 
+/** The result of losing the site for a CCR cluster that is not stretched. */
+export const UNSTRETCHED_CCR_LOST: DocumentedResultCell = {
+  ...SITE_LOST,
+  note: 'ccr-two-sites',
+  text: 'Needs a rebuild, unless the cluster spans two sites',
+  reason: 'Both nodes are at one site',
+};
+
 /** A permanent deletion is replicated to every up-to-date copy like any other change. */
 const PURGED = documented('purge-follows', {
   recovery: 'manual',

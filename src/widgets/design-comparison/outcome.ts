@@ -3,6 +3,7 @@ import { getById } from '#helpers';
 import { actionsOfScriptedRun, planOf, type Scenario } from '#model';
 import { narrateRun, type Frame } from '#presentation';
 import { designStateOf, type DesignState } from './design-state.ts';
+import { UNSTRETCHED_CCR_LOST } from './documented-results.ts';
 import { reasonOf } from './one-failure-text.ts';
 import { DELETED_MAILBOX } from './protection-designs.ts';
 import { cellOf, faultScenarioOf } from './table.ts';
@@ -96,8 +97,12 @@ function pictureOf(scenario: Scenario, fault: FaultId, cell: Cell): Picture {
     : purgePictureOf(scenario, cell);
 }
 
-function computeOutcome(design: DesignId, scenario: Scenario, fault: FaultId): DesignOutcome {
-  const cell = cellOf(design, scenario, fault);
+function computeOutcome(
+  design: DesignId,
+  scenario: Scenario,
+  fault: FaultId,
+  cell: Cell,
+): DesignOutcome {
   const { state, ...picture } = pictureOf(scenario, fault, cell);
   const isSimulated = cell.kind === 'computed';
   return {
@@ -120,7 +125,19 @@ export function outcomeOf(
 ): DesignOutcome {
   const scenario = builtIn(faultScenarioOf(design));
   const outcomes = outcomeCache.get(scenario) ?? new Map<FaultId, DesignOutcome>();
-  const outcome = outcomes.get(fault) ?? computeOutcome(design, scenario, fault);
+  const outcome =
+    outcomes.get(fault) ?? computeOutcome(design, scenario, fault, cellOf(design, scenario, fault));
   outcomeCache.set(scenario, outcomes.set(fault, outcome));
   return outcome;
+}
+
+/** Like `outcomeOf`, but CCR keeps both nodes at one site, as it does for every other failure. */
+export function unstretchedOutcomeOf(
+  design: DesignId,
+  fault: FaultId,
+  builtIn: (id: string) => Scenario,
+): DesignOutcome {
+  return design === 'ccr' && fault === 'site-lost'
+    ? computeOutcome(design, builtIn(faultScenarioOf(design)), fault, UNSTRETCHED_CCR_LOST)
+    : outcomeOf(design, fault, builtIn);
 }

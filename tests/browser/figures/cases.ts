@@ -144,7 +144,7 @@ export const FIGURE_CASES: Readonly<Record<string, FigureCase>> = {
   'five-designs': {
     tag: 'OneFailure designs="one-server, lcr, scc, ccr, scr"',
     states: [
-      ['failure="site-lost"', setting('site-lost')],
+      ['failure="site-lost"', { ...setting('site-lost'), '.outcome-bar rect': 0 }],
       ['failure="database-disk"', setting('database-disk')],
       ['failure="mailbox-purged"', { ...setting('mailbox-purged'), ...drawings(5) }],
     ],

@@ -5,6 +5,7 @@ import { describeDuration, HOUR } from '#model';
 import {
   DESIGN_IDS,
   FAULT_IDS,
+  compareFailures,
   faultScenarioOf,
   lessonOf,
   outcomeOf,
@@ -67,6 +68,17 @@ test.each<[FaultId, string]>([
 ])('the lesson of %s relies on the protection of %s', (fault, designs) => {
   const protectedOutcomes = outcomesOf(fault).filter(({ isProtected }) => isProtected);
   expect(protectedOutcomes.map(({ design }) => design).join(' ')).toBe(designs);
+});
+
+// Walther, "Exchange Queue & A": CCR survives the loss of a site only with a node at another site.
+test('a side-by-side figure loses both CCR nodes with their site', () => {
+  const comparisons = compareFailures(['ccr', 'scr'], loadBuiltInScenario);
+  const [ccr, scr] = comparisons.find(({ id }) => id === 'site-lost')?.outcomes ?? [];
+  expect(ccr).toMatchObject({
+    cell: { recovery: 'never' },
+    state: { sites: ['lost'], servers: ['lost', 'lost'], disks: ['lost', 'lost'] },
+  });
+  expect(scr?.state.servers).toEqual(['lost', 'active']);
 });
 
 test('after a corrupt page, activating SCR takes about as long as a restore', () => {
