@@ -34,15 +34,12 @@ test.each([1_200, 1_000])(
       expect(numberIn(power.verdict.text)).toBe(Math.round(outage / 1_000));
 
       const events = eventsOf(changed, '0s hang NODE1', '5s wake NODE1');
-      const [left, joined] = ['cluster-service-stopped', 'node-joined'].map((kind) =>
-        events.find((event) => event.kind === kind),
-      );
+      const left = events.find((event) => event.kind === 'cluster-service-stopped');
       expect(hang.verdict.tone).toBe(left ? 'failed' : 'online');
       expect(threshold <= (hang.missed ?? 0)).toBe(left !== undefined);
       expect(hang.declaredAfter).toBe(left ? power.declaredAfter : null);
-      if (!left || !joined) continue;
-      expect(left.subject).toBe('NODE2');
-      expect(numberIn(hang.verdict.text)).toBe((joined.at - left.at) / 1_000);
+      expect(numberIn(hang.verdict.details?.[0] ?? '')).toBe(Math.round(outageIn(events) / 1_000));
+      expect(left?.subject ?? 'NODE2').toBe('NODE2');
     }
     expect(new Set(results.map(({ silences }) => silences[1].verdict.tone)).size).toBe(2);
   },
