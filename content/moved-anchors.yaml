@@ -244,6 +244,8 @@ single-copy-clusters:
   scc-resources-story-2: /articles/inside-a-single-copy-cluster/#health-checks-looksalive-and-isalive
   scc-resources-story-3: /articles/inside-a-single-copy-cluster/#health-checks-looksalive-and-isalive
   activepassive-compared-with-activeactive: /articles/inside-a-single-copy-cluster/#activepassive-compared-with-activeactive
+  checkpoint: /articles/local-continuous-replication/#checkpoint
+  checkpoint-table: /articles/local-continuous-replication/#checkpoint
   when-to-evict-a-node: /articles/inside-a-single-copy-cluster/#when-to-evict-a-node
   scc-two-nodes-story: scc-two-nodes-run-pull-the-plug
   scc-heartbeat-story: scc-heartbeat-run-cut-the-heartbeat
