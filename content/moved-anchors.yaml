@@ -15,6 +15,8 @@ cluster-continuous-replication:
   what-this-article-left-out: limits-of-the-simulation
   where-the-idea-lives-now: modern-equivalents
   how-ccr-fails-over: why-ccr-has-two-servers-and-two-copies
+  failover-step-by-step: how-a-ccr-failover-differs-from-an-scc-failover
+  redelivery: what-the-transport-dumpster-recovers
   try-it-wait-or-force-the-mount: lossy-failover-and-autodatabasemountdial
   try-it-bring-node1-back: checking-the-copy-status-after-node1-returns
   ccr-story: ccr-run-cut-the-power
