@@ -11,6 +11,9 @@ const MAX_COLUMNS = {
   compact: { narrow: 4, medium: 4, wide: WIDE_COLUMNS },
 } as const;
 
+/** The limit of a NetBIOS name. Such a name fits in two lines of a server's title on a phone. */
+const MAX_COMPUTER_NAME_LENGTH = 15;
+
 const isLongName = (name: string): boolean => name.length > MAX_SHORT_NAME_LENGTH;
 
 export const maxColumnsFor = (names: readonly string[], siteCount: number): Record<Width, number> =>
@@ -106,6 +109,9 @@ export function SiteMap({
       data-wraps={WIDTHS.filter((width) => at(width).rows > 1).join(' ')}
       data-sites={sites.length}
       data-long-names={hasLongNames || undefined}
+      data-very-long-names={
+        serverNames.some(({ length }) => length > MAX_COMPUTER_NAME_LENGTH) || undefined
+      }
     >
       {first}
       {second && <SiteLink isLinked={isLinked} />}

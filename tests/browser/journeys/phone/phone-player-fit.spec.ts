@@ -1,6 +1,7 @@
 import type { Locator } from '@playwright/test';
 import { fixture } from '../../support/fixtures.ts';
 import { openSheetIfPinned } from '../../support/pinned.ts';
+import { openPlayground, resultOf } from '../../support/playground.ts';
 import { openArticle } from '../../support/reading.ts';
 import {
   centre,
@@ -123,4 +124,15 @@ test('The sheet of a cluster with three nodes shows its shared disks @phone', as
   await expect(sheetOf(page).locator('[data-ending]')).toBeVisible();
   await expectRunToFit(sheetOf(page), 'three-nodes');
   await expect(sheetOf(page).locator('.disk-array')).toBeInViewport({ ratio: 1 });
+});
+
+test('Two sites whose servers have long names fit 390×664 @phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const player = await openPlayground(
+    page,
+    'playground/#cluster=ag-LON+PROD+SQL+02,LON+SQL+01-MAN+SQL+DR1.async.novote-first',
+  );
+  await resultOf(page, 'server', 'LON-PROD-SQL-02').getByRole('link').tap();
+  await player.expectEnding('restored');
+  expect(await hiddenPartsOf(player.root)).toEqual([]);
 });
