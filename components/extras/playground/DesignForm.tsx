@@ -8,7 +8,7 @@ import {
   type DesignSettings,
 } from '#widgets/playground-link/index.ts';
 import { replicaLimitWarning } from '#playground';
-import { CountField, InputField } from './fields.tsx';
+import { CountField, InputField, numberIn } from './fields.tsx';
 
 interface DesignFormProps {
   readonly design: DesignSettings;
@@ -50,7 +50,7 @@ export function DesignForm({ design, scenario, onChange }: DesignFormProps): VNo
           label={label}
           value={scenario.parameters[parameter] / scale}
           onChange={(text) => {
-            const value = scale === 1 ? Number(text) : Math.round(Number(text) * scale);
+            const value = scale === 1 ? numberIn(text) : Math.round(numberIn(text) * scale);
             onChange({ ...design, parameters: { ...design.parameters, [parameter]: value } }, true);
           }}
         />

@@ -8,7 +8,7 @@ import {
   type ClusterNode,
 } from '#widgets/playground-link/index.ts';
 import { ReplicaField, VoteField, type ClusterFormProps } from './ClusterForm.tsx';
-import { InputField, SelectField } from './fields.tsx';
+import { InputField, numberIn, SelectField } from './fields.tsx';
 
 function NodeFields({ node, ...form }: ClusterFormProps & { readonly node: ClusterNode }): VNode {
   const { cluster, onChange } = form;
@@ -57,7 +57,7 @@ export function NodeSettings({
             label={name.endsWith('Delay') ? `${name} (ms)` : name}
             value={parameters[HEARTBEAT_SETTINGS[name].parameter]}
             onChange={(text) =>
-              onChange({ ...cluster, heartbeat: { ...cluster.heartbeat, [name]: Number(text) } })
+              onChange({ ...cluster, heartbeat: { ...cluster.heartbeat, [name]: numberIn(text) } })
             }
           />
         ))}

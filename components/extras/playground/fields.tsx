@@ -81,6 +81,9 @@ interface InputFieldProps extends FieldProps {
   readonly onChange: (text: string) => void;
 }
 
+/** Reads a number field. An empty field gives NaN, which every setting refuses, rather than 0. */
+export const numberIn = (text: string): number => (text === '' ? NaN : Number(text));
+
 export function InputField(props: InputFieldProps): VNode {
   const { value, onChange } = props;
   const id = useId();

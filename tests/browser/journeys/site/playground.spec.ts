@@ -290,3 +290,15 @@ test('Editing an example keeps the reader’s own cluster, also after Back, a re
     await expect(page).toHaveURL(pasted);
   });
 });
+
+test('An empty number field is refused, even if 0 is a valid value @desktop', async ({ page }) => {
+  await openPlayground(page);
+  const field = page.getByLabel('Resource restart threshold');
+  await field.clear();
+  await field.press('Enter');
+  await expect(page.getByRole('alert').last()).toContainText('must be a whole number from 0');
+  await expect(page).not.toHaveURL(/restartThreshold/);
+  await field.fill('0');
+  await field.press('Enter');
+  await expect(page).toHaveURL(/restartThreshold=0/);
+});
