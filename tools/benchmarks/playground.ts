@@ -17,18 +17,18 @@ const CLUSTERS = [
 ];
 
 /**
- * Analyses one cluster. `firstRow` and `everything` are the CPU milliseconds of the whole process,
+ * Analyses one cluster. `verdict` and `everything` are the CPU milliseconds of the whole process,
  * including Node's start and its compiler and garbage collector threads. `thread` leaves those out.
  */
 function sample(code: string) {
   const threadStart = process.threadCpuUsage();
   const steps = analyseInSteps(clusterOf(code), DEFAULTS);
   steps.next();
-  const firstRow = cpuMs();
+  const verdict = cpuMs();
   while (!steps.next().done);
   const { user, system } = process.threadCpuUsage(threadStart);
   const megabytes = process.resourceUsage().maxRSS / 1_024;
-  return { firstRow, everything: cpuMs(), thread: (user + system) / 1_000, megabytes };
+  return { verdict, everything: cpuMs(), thread: (user + system) / 1_000, megabytes };
 }
 
 type Sample = ReturnType<typeof sample>;
@@ -42,7 +42,7 @@ function reportCluster(code: string): void {
   const samples = Array.from({ length: SAMPLES }, () => sampleInNewProcess(code));
   const median = (key: keyof Sample): number => medianOf(samples.map((timing) => timing[key]));
   printHeading(`Failure analysis of ${code}, from a cold start`);
-  printMeasurement('first row', median('firstRow'), 'ms', 'target: at most 500');
+  printMeasurement('verdict', median('verdict'), 'ms', 'target: at most 500');
   printMeasurement(
     'all rows and recommendations',
     median('everything'),

@@ -63,12 +63,11 @@ function Results({
         />
       </Selection.Provider>
       <ol class="all-results">
-        {report.isComplete &&
-          results.map((result) => (
-            <li key={result.key}>
-              <ResultDetails result={result} articles={articles} />
-            </li>
-          ))}
+        {results.map((result) => (
+          <li key={result.key}>
+            <ResultDetails result={result} articles={articles} />
+          </li>
+        ))}
       </ol>
       <ReportTools report={report} settings={settings} link={link} />
     </>
@@ -92,12 +91,13 @@ export function FailureAnalysis(props: FailureAnalysisProps): VNode {
       {/* If the player fails, its error message links to this ID. */}
       <div id="playground-story" class="analysis-summary">
         <h2 id="failure-analysis" tabIndex={-1} aria-live="polite">
-          {withNonBreakingUnits(report?.verdict || status)}
+          {withNonBreakingUnits(report?.verdict ?? status)}
         </h2>
         {report?.warning && <p class="notice">{report.warning}</p>}
         {report && <Recommendations report={report} />}
       </div>
-      {report && <Results key={link} report={report} {...props} />}
+      {/* The recommendations arrive last, and would move the results under the reader's finger. */}
+      {report?.isComplete && <Results key={link} report={report} {...props} />}
     </section>
   );
 }

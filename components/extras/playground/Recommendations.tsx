@@ -7,7 +7,7 @@ import { StateLink } from './StateLink.tsx';
 const focusVerdict = (): void => document.getElementById('failure-analysis')?.focus();
 
 function describeNoRecommendation({ isComplete, singles }: FailureReport): string {
-  if (!isComplete) return 'Checking possible changes…';
+  if (!isComplete) return 'Checking double failures and possible changes…';
   return singles.some(isLasting)
     ? 'A single failure can still stop the service. The playground found no single change to the nodes, votes or witness that prevents this without making another result worse.'
     : 'No change is recommended. The playground found no change that prevents a lasting outage without making another result worse.';

@@ -19,8 +19,8 @@ export function ReportTools({ report, settings, link }: ReportToolsProps): VNode
     <div class="report-footer">
       <div class="report-tools needs-script">
         <CopyButton label="Copy link" text={url} />
-        <CopyButton label="Copy as Markdown" text={report.isComplete ? markdown : null} />
-        <button type="button" disabled={!report.isComplete} onClick={() => print()}>
+        <CopyButton label="Copy as Markdown" text={markdown} />
+        <button type="button" onClick={() => print()}>
           Print
         </button>
         <button

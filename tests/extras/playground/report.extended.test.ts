@@ -12,13 +12,11 @@ import { analyse, clusterOf, DEFAULTS, rowOf } from './support.ts';
 
 const reportOf = (code: string) => clusterReport(clusterOf(code), analyse(clusterOf(code)));
 
-/** Returns the first report of a running analysis that has a verdict. */
+/** Returns the first report of a running analysis. */
 function firstReportOf(code: string) {
-  for (const analysis of analyseInSteps(clusterOf(code), DEFAULTS)) {
-    const report = clusterReport(clusterOf(code), analysis);
-    if (report.verdict !== '') return report;
-  }
-  throw new Error(`${code} has no verdict`);
+  const [analysis] = analyseInSteps(clusterOf(code), DEFAULTS);
+  if (!analysis) throw new Error(`${code} has no analysis`);
+  return clusterReport(clusterOf(code), analysis);
 }
 
 test.each([

@@ -33,6 +33,5 @@ export function rowOf(code: string, key: string): AnalysisRow {
 
 /** Runs an analysis to its end. */
 export function analyse(cluster: Cluster): Analysis {
-  const steps = analyseInSteps(cluster, DEFAULTS);
-  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+  return analyseInSteps(cluster, DEFAULTS).reduce((_, later) => later);
 }

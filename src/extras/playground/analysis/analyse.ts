@@ -1,5 +1,5 @@
 import type { Cluster, DefaultParameters } from '#widgets/playground-link/index.ts';
-import { failuresOf } from './failures.ts';
+import { failuresOf, isSingleFailure, type Failure } from './failures.ts';
 import { recommend, type Recommendation } from './recommend.ts';
 import { FailureSimulator, type AnalysisRow } from './simulate.ts';
 
@@ -9,20 +9,17 @@ export interface Analysis {
   readonly recommendations: readonly Recommendation[] | null;
 }
 
-/** Yields the results so far, starting with the single failures, and returns the final results. */
+/** Yields the single failures, which decide the verdict, and then the complete analysis. */
 export function* analyseInSteps(
   cluster: Cluster,
   defaults: DefaultParameters,
-): Generator<Analysis, Analysis> {
+): Generator<Analysis, void> {
   const simulator = new FailureSimulator(cluster, defaults);
-  let analysis: Analysis = { rows: [], recommendations: null };
-  for (const failure of failuresOf(cluster)) {
-    analysis = { ...analysis, rows: [...analysis.rows, simulator.simulate(failure)] };
-    yield analysis;
-  }
-  const search = recommend(cluster, analysis.rows, defaults);
-  for (let step = search.next(); ; step = search.next()) {
-    if (step.done) return { ...analysis, recommendations: step.value };
-    yield analysis;
-  }
+  const simulate = (failure: Failure): AnalysisRow => simulator.simulate(failure);
+  const failures = failuresOf(cluster);
+  const singles = failures.filter(isSingleFailure).map(simulate);
+  yield { rows: singles, recommendations: null };
+  const doubles = failures.filter((failure) => !isSingleFailure(failure)).map(simulate);
+  const rows = [...singles, ...doubles];
+  yield { rows, recommendations: recommend(cluster, rows, defaults) };
 }

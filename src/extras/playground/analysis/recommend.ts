@@ -17,9 +17,6 @@ export interface Recommendation extends Change {
   readonly worsened: readonly ChangedRow[];
 }
 
-/** Pauses after each simulated failure, so that the caller can report progress or stop. */
-type Steps<Result> = Generator<void, Result>;
-
 /** A change that is being checked against the rows of the current cluster. */
 class ChangeCheck {
   readonly change: Change;
@@ -52,7 +49,7 @@ class ChangeCheck {
   }
 
   /** Repeats the rows on the changed cluster. Returns false as soon as one is unacceptable. */
-  *repeat(rows: readonly AnalysisRow[]): Steps<boolean> {
+  repeat(rows: readonly AnalysisRow[]): boolean {
     for (const row of rows) {
       const failure = this.#failures.get(failureKey(row));
       if (!failure) continue;
@@ -62,31 +59,30 @@ class ChangeCheck {
         if (!this.#canAccept(changed)) return false;
         this.worsened.push(changed);
       } else if (isLasting(row) && !isLasting(changed)) this.improved.push(changed);
-      yield;
     }
     return true;
   }
 }
 
 /** Finds the best changes to a cluster. `rows` is its analysis, with the single failures first. */
-export function* recommend(
+export function recommend(
   cluster: Cluster,
   rows: readonly AnalysisRow[],
   defaults: DefaultParameters,
-): Steps<readonly Recommendation[]> {
+): readonly Recommendation[] {
   // Rank the changes on the few rows that stay down, and check the other rows only for the best.
   const lastingOutages = rows.filter(isLasting);
   const checks: ChangeCheck[] = [];
   for (const change of candidateChanges(cluster)) {
     const check = new ChangeCheck(change, defaults);
-    if ((yield* check.repeat(lastingOutages)) && check.benefit > 0) checks.push(check);
+    if (check.repeat(lastingOutages) && check.benefit > 0) checks.push(check);
   }
   const recommendations: Recommendation[] = [];
   for (const check of checks.toSorted((a, b) => b.benefit - a.benefit)) {
     if (recommendations.length === MAX_RECOMMENDATIONS) break;
     const { change, improved, worsened } = check;
     if (recommendations.some(({ subject }) => subject === change.subject)) continue;
-    if (yield* check.repeat(rows.filter((row) => !isLasting(row))))
+    if (check.repeat(rows.filter((row) => !isLasting(row))))
       recommendations.push({ ...change, improved, worsened });
   }
   return recommendations;

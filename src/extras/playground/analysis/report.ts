@@ -183,8 +183,7 @@ export function clusterReport(
   return {
     subject: cluster.workload,
     isComplete: recommendations !== null,
-    // The double failures are simulated after the last single failure.
-    verdict: doubles.length > 0 ? verdictOf(singles) : '',
+    verdict: verdictOf(singles),
     warning: warnings.filter(Boolean).join(' '),
     recommendations: (recommendations ?? [])
       .toSorted((a, b) => Number(isNetLoss(a)) - Number(isNetLoss(b)))

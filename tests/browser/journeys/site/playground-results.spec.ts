@@ -218,3 +218,19 @@ test('If no change helps, the analysis says that the weakness remains @desktop',
   await expect(resultOf(page, 'array')).toHaveAttribute('data-outcome', 'stays-down');
   await expect(page.locator('.recommendations')).toContainText('can still stop the service');
 });
+
+test('A result does not move once it is on the page @phone', async ({ page }) => {
+  await openPlayground(page);
+  const places = await page.evaluateHandle(() => {
+    const seen = new Set<number>();
+    new MutationObserver(() => {
+      const result = document.querySelector('[data-fault="server"][data-parts="SQL1"]');
+      if (result) seen.add(Math.round(result.getBoundingClientRect().top + scrollY));
+    }).observe(document.body, { childList: true, subtree: true });
+    return seen;
+  });
+  await page.goto('playground/#cluster=ag-4-4-first');
+  await expect(resultOf(page, 'server', 'SQL1')).toBeVisible();
+  await finishedResults(page);
+  expect(await places.evaluate(({ size }) => size)).toBe(1);
+});
