@@ -1,6 +1,6 @@
-import { buildShareLinkFragment, encodedRunOf, parseShareLink } from '#presentation';
+import { encodedRunOf, parseShareLink } from '#presentation';
 import type { Parameters } from '#model';
-import type { SimulationStore } from '#stores';
+import { shareLinkOf, type SimulationStore } from '#stores';
 import { firstUserActionOf } from '../player/current-run-queries.ts';
 import { $savedRuns, giveControlToReader } from '../../article/index.ts';
 import { withSessionStorage } from '../../browser/session-storage.ts';
@@ -14,15 +14,14 @@ interface SavedRun {
 
 function savedRunOf(simulation: SimulationStore): SavedRun | null {
   const { plan, $view } = simulation;
-  const { cursor, narratedRun } = $view.get();
-  const { run } = narratedRun.execution;
+  const { run } = $view.get().narratedRun.execution;
   const originalParameters = plan.scenario.parameters;
   const changedParameters = Object.entries(run.plan.scenario.parameters).filter(
     ([name, value]) => value !== originalParameters[name as keyof Parameters],
   );
   if (firstUserActionOf(simulation) === '' && changedParameters.length === 0) return null;
   return {
-    link: encodedRunOf(buildShareLinkFragment(run, cursor)),
+    link: encodedRunOf(shareLinkOf($view.get())),
     numbers: Object.fromEntries(changedParameters),
   };
 }

@@ -9,6 +9,7 @@ export { PLAYBACK_SPEEDS, frameGapOf } from './playback.ts';
 export type { PlaybackSpeed } from './playback.ts';
 export { playerModeOf } from './player-mode.ts';
 export type { PlayerMode } from './player-mode.ts';
+export { shareLinkOf } from './share-link.ts';
 export { reuseUnchanged } from './structural-sharing.ts';
 export { createSimulation } from './simulation.ts';
 export type { SimulationStore } from './simulation.ts';

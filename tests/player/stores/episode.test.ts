@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
 import { getById } from '#helpers';
-import { REPAIR_TIME_MS, runCostAt, type NextStep } from '#presentation';
-import { endingOf } from '#stores';
+import {
+  encodedRunOf,
+  parseShareLink,
+  REPAIR_TIME_MS,
+  runCostAt,
+  type NextStep,
+} from '#presentation';
+import { endingOf, shareLinkOf } from '#stores';
 import { createTestSimulation } from './support/simulation.ts';
 
 type Simulation = ReturnType<typeof createTestSimulation>;
@@ -30,6 +36,36 @@ test.each([
   const simulation = createTestSimulation(scenario);
   const [moment] = perform(simulation, first);
   expect(perform(simulation, second)[0] === moment).toBe(continues);
+});
+
+test.each([
+  [['crash information-store', 'fail Q'], true],
+  [['crash information-store', 'fail Q', 'repair Q'], true],
+  [['power-off NODE1', 'power-on NODE1', 'power-off NODE2'], true],
+  [['power-off NODE1', 'power-on NODE1'], false],
+])('after %j, a share link opens the sender’s timeline', (actions, isLaterEpisode) => {
+  const [sender, recipient] = [createTestSimulation(), createTestSimulation()];
+  for (const action of actions) perform(sender, action);
+  const link = encodedRunOf(shareLinkOf(sender.$view.get()));
+  expect(link.includes(';from=')).toBe(isLaterEpisode);
+  recipient.open(parseShareLink(recipient.plan, link));
+  const timelineOf = ({ $view }: Simulation) => {
+    const { from, until, moments = [] } = $view.get().episode ?? {};
+    return { from, until, first: moments[0]?.headline, last: moments.at(-1)?.headline };
+  };
+  expect(timelineOf(recipient)).toEqual(timelineOf(sender));
+});
+
+test('a link whose timeline starts at no action counts from the first action', () => {
+  const simulation = createTestSimulation();
+  perform(simulation, 'power-off NODE1');
+  const sent = simulation.$view.get();
+  const link = encodedRunOf(shareLinkOf(sent)).replace(';do=', ';from=1;do=');
+  simulation.open(parseShareLink(simulation.plan, link));
+  expect(simulation.$view.get()).toMatchObject({
+    notice: '',
+    episode: { from: sent.episode?.from },
+  });
 });
 
 test('a repair during playback drops the moments that it prevents', () => {

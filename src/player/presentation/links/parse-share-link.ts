@@ -15,6 +15,8 @@ export type ParsedShareLink =
   | {
       readonly actions: readonly TimedAction[];
       readonly at: Instant;
+      /** The time of the action from which the timeline counts. The default is the first action. */
+      readonly from?: Instant | undefined;
       /** The changes to the scenario since the link was created. Empty if there are none. */
       readonly scenarioChanges: string;
       /** True if the link uses a newer scenario version than the page. */
@@ -24,7 +26,8 @@ export type ParsedShareLink =
     }
   | { readonly actions: null; readonly error: string };
 
-const LINK_PATTERN = /^([^@;]{1,100})@(\d{1,6})(;play)?;at=(\d{1,15})(?:;do=(.+))?$/s;
+const LINK_PATTERN =
+  /^([^@;]{1,100})@(\d{1,6})(;play)?;at=(\d{1,15})(?:;from=(\d{1,15}))?(?:;do=(.+))?$/s;
 const TIMED_ACTION_PATTERN = /^(\d{1,15}):(.+)$/s;
 /** Matches a comma between two actions, but not a comma inside an action. */
 const ACTION_SEPARATOR = /,(?=\d+:)/;
@@ -86,7 +89,7 @@ export function parseShareLink(
     return invalidLink(
       `This link is too long: it has ${describeCount(text.length, 'character')}, and the limit is 2,000.`,
     );
-  const [, id, version = '', play, at = '', actionsText = ''] =
+  const [, id, version = '', play, at = '', from, actionsText = ''] =
     LINK_PATTERN.exec(cleanUrlFragment(text)) ?? [];
   if (id === undefined) return invalidLink(INCOMPLETE_LINK_MESSAGE);
   const { scenario } = plan;
@@ -106,6 +109,7 @@ export function parseShareLink(
   return {
     actions,
     at: Math.min(Number(at) + delay, LIMITS.longestRun),
+    from: actions.find((action) => action.at === Number(from) + delay)?.at,
     scenarioChanges: changeNotes.join(' '),
     isNewerVersion: Number(version) > scenario.version,
     autoplay: play !== undefined,

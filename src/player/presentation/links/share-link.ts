@@ -40,16 +40,23 @@ export function buildSimulateShellCommand({ plan, actions }: Run): string {
  * `#run=scc-two-nodes@3;at=97200;do=60200:power-off+NODE1,…`.
  * Times are scenario milliseconds. In an action, a space becomes `+`, a comma `%2C` and a percent
  * sign `%25`. The seed and parameters come from the scenario. `name` is a simulation's id, or `run`
- * for the first simulation of that scenario on the page.
+ * for the first simulation of that scenario on the page. `from` is the time of the action from which
+ * the timeline counts. The link omits it if that is the first action.
  */
-export function buildShareLinkFragment({ plan, actions }: Run, at: Instant, name = 'run'): string {
+export function buildShareLinkFragment(
+  { plan, actions }: Run,
+  at: Instant,
+  name = 'run',
+  from?: Instant,
+): string {
   const { id, version } = plan.scenario;
   const encodedActions = actions.map(
     ({ at: when, action }) =>
       `${when}:${formatAction(action).replaceAll('%', '%25').replaceAll(' ', '+').replaceAll(',', '%2C')}`,
   );
   const actionsField = encodedActions.length > 0 ? `;do=${encodedActions.join(',')}` : '';
-  return `#${name}=${id}@${version};at=${at}${actionsField}`;
+  const fromField = from === undefined || from === actions[0]?.at ? '' : `;from=${from}`;
+  return `#${name}=${id}@${version};at=${at}${fromField}${actionsField}`;
 }
 
 /** Returns the part of a `#run=…` fragment that `parseShareLink` reads. */
