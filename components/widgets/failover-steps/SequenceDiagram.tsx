@@ -13,7 +13,7 @@ import { Padlock } from '../../shared/design-picture/Padlock.tsx';
 import { Canvas } from '../../shared/diagram/parts/Canvas.tsx';
 import { Span, TimeAxis } from '../../shared/controls/plot/lanes.tsx';
 import { Arrow, At, Handle, Text, Tick } from '../../shared/controls/plot/marks.tsx';
-import { placeLabels, type LabelPlace } from './request-labels.ts';
+import { FULL_LABEL_ROOM, layOutArrows, type ArrowLayout } from './request-labels.ts';
 
 const LANE_HEIGHT = 30;
 const ARBITER_LANE = 1;
@@ -34,64 +34,59 @@ const positionIn = ({ from, to }: ArbitrationSequence, at: Instant): Fraction =>
 export const hasShortNames = ({ lanes }: ArbitrationSequence): boolean =>
   lanes.every(({ name }) => name.length <= SHORT_NAME);
 
-/** With less room than this, a label has its short text. */
-const FULL_LABEL_ROOM = 0.3;
+/** The length of an arrow that stops short of a label. */
+const SHORT_ARROW = 10;
 const SIDES = { left: { anchor: 'end', dx: -8 }, right: { anchor: 'start', dx: 8 } } as const;
 
 const laneOf = ({ lanes }: ArbitrationSequence, { node }: SequenceRequest): number =>
   lanes.findIndex(({ name }) => name === node);
 
-/** Returns the lane above which a request's label stands. */
-const labelRowOf = (sequence: ArbitrationSequence, request: SequenceRequest): number =>
-  Math.max(ARBITER_LANE, laneOf(sequence, request));
+/** Returns the gaps that a request's arrow crosses, from its node on. Each has the number of the lane below it. */
+function rowsOf(sequence: ArbitrationSequence, request: SequenceRequest): readonly number[] {
+  const lane = laneOf(sequence, request);
+  return lane < ARBITER_LANE
+    ? [ARBITER_LANE]
+    : Array.from({ length: lane - ARBITER_LANE }, (_, index) => lane - index);
+}
 
-function labelPlacesOf(
-  sequence: ArbitrationSequence,
-): ReadonlyMap<SequenceRequest, LabelPlace | undefined> {
-  const labelled = sequence.requests.filter(({ text }) => text !== '');
-  const places = placeLabels(
-    labelled.map((request) => ({
+const arrowLayoutsOf = (sequence: ArbitrationSequence): readonly ArrowLayout[] =>
+  layOutArrows(
+    sequence.requests.map((request) => ({
       x: positionIn(sequence, request.at),
-      row: labelRowOf(sequence, request),
+      rows: rowsOf(sequence, request),
+      hasLabel: request.text !== '',
     })),
   );
-  return new Map(labelled.map((request, index) => [request, places[index]]));
-}
 
 interface RequestMarkProps {
   readonly sequence: ArbitrationSequence;
   readonly request: SequenceRequest;
-  readonly labelPlace: LabelPlace | undefined;
+  readonly layout: ArrowLayout | undefined;
   /** False until playback reaches the request. */
   readonly isReached: boolean;
 }
 
-const RequestMark = memo(
-  ({ sequence, request, labelPlace, isReached }: RequestMarkProps): VNode => {
-    const { at, tone, kind, text, short } = request;
-    const lane = laneOf(sequence, request);
-    const x = positionIn(sequence, at);
-    const [y, tip] =
-      lane < ARBITER_LANE
-        ? [topOf(lane) + LANE_HEIGHT + 2, topOf(ARBITER_LANE) - 2]
-        : [topOf(lane) - 2, topOf(ARBITER_LANE) + LANE_HEIGHT + 2];
-    return (
-      <g data-request={kind} data-tone={isReached ? tone : 'offline'} data-reached={isReached}>
-        <Arrow x={x} y={y} tip={tip} />
-        {labelPlace && (
-          <Text
-            x={x}
-            y={topOf(labelRowOf(sequence, request)) - 21}
-            {...SIDES[labelPlace.side]}
-            short={short}
-          >
-            {labelPlace.room < FULL_LABEL_ROOM ? short : text}
-          </Text>
-        )}
-      </g>
-    );
-  },
-);
+const RequestMark = memo(({ sequence, request, layout, isReached }: RequestMarkProps): VNode => {
+  const { at, tone, kind, text, short } = request;
+  const lane = laneOf(sequence, request);
+  const x = positionIn(sequence, at);
+  const [tail, tip, baseline] =
+    lane < ARBITER_LANE
+      ? [topOf(lane) + LANE_HEIGHT + 2, topOf(ARBITER_LANE) - 2, topOf(ARBITER_LANE) - 21]
+      : [topOf(lane) - 2, topOf(ARBITER_LANE) + LANE_HEIGHT + 2, topOf(lane) - 17];
+  const y = layout?.isShortened ? tip + Math.sign(tail - tip) * SHORT_ARROW : tail;
+  const labelPlace = layout?.label;
+  return (
+    <g data-request={kind} data-tone={isReached ? tone : 'offline'} data-reached={isReached}>
+      <Arrow x={x} y={y} tip={tip} />
+      {labelPlace && (
+        <Text x={x} y={baseline} {...SIDES[labelPlace.side]} short={short}>
+          {labelPlace.room < FULL_LABEL_ROOM ? short : text}
+        </Text>
+      )}
+    </g>
+  );
+});
 
 /** Cuts a lane off at an instant, and leaves the rest of it blank. */
 function spansUntil(
@@ -137,7 +132,7 @@ export function SequenceDiagram(props: SequenceDiagramProps): VNode {
   const { sequence, at, hasHandle = false, hidesFuture = false } = props;
   const { from, to, lanes, requests, renewalNote } = sequence;
   const description = useMemo(() => describeSequence(sequence).join(' '), [sequence]);
-  const labelPlaces = useMemo(() => labelPlacesOf(sequence), [sequence]);
+  const arrowLayouts = useMemo(() => arrowLayoutsOf(sequence), [sequence]);
   const axis = topOf(lanes.length - 1) + LANE_HEIGHT + 18;
   const x = positionIn(sequence, at);
   return (
@@ -166,7 +161,7 @@ export function SequenceDiagram(props: SequenceDiagramProps): VNode {
                 key={index}
                 sequence={sequence}
                 request={request}
-                labelPlace={labelPlaces.get(request)}
+                layout={arrowLayouts[index]}
                 isReached={request.at <= at}
               />
             ),
