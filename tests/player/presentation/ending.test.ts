@@ -69,7 +69,7 @@ test.each([
   ['one-server', ['fill L 160kB'], 'down', /backup truncates/],
   ['lcr', ['fail E'], 'down', /never activates the passive copy automatically/],
   ['lcr', ['fail E-copy', 'repair E-copy'], 'tolerated', /must be reseeded.*no second copy/],
-  ['lcr', ['suspend-copy SG1'], 'tolerated', /5 logs behind/],
+  ['lcr', ['suspend-copy SG1'], 'tolerated', /5 uncopied logs/],
   ['lcr', ['purge-mailbox SG1'], 'damaged', /from the passive copy too/],
   ['lcr-night', ['write SG1'], 'changed', /reached the passive copy after 15 min/],
   ['ccr', ['power-off NODE1'], 'restored', /Two messages.*one draft/],

@@ -122,11 +122,22 @@ test.each([
   ['ccr-handoff', '0s fill L-2 160kB', '10s crash information-store'],
   ['lcr', '0s fail E', '1m activate-copy SG1'],
   ['lcr', '0s fail L', '1m repair L', '5m restore-backup mailbox-database'],
-  ['lcr', '0s restart SERVER1', '1h suspend-copy SG1'],
   ['scr', '0s activate-copy SG1', '3h purge-mailbox SG1'],
 ])('%s ends with a warning about replication after “%s”', (scenario, ...actions) => {
   expect(endingOf(runOf(scenario, ...actions)).warning).toMatch(/no second copy|receives no logs/);
 });
+
+test.each([
+  ['lcr', '0s restart SERVER1', '1h suspend-copy SG1'],
+  ['scr', '0s purge-mailbox SG1', '301m suspend-copy SG1', '303m recover-mailbox SG1'],
+])(
+  '%s says once that replication is suspended, and then what is at risk',
+  (scenario, ...actions) => {
+    const { cause, warning } = endingOf(runOf(scenario, ...actions));
+    expect(cause).toMatch(/copy is suspended/);
+    expect(warning).toMatch(/^The data in \d+ uncopied logs is at risk\.$/);
+  },
+);
 
 test.each([
   ['NODE1', 'scc-two-nodes', '0s power-off NODE1', '1s power-off NODE2'],

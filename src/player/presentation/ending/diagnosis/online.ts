@@ -78,6 +78,15 @@ export function layersOf(
   ];
 }
 
+/** If the causes say that replication has stopped, the warning gives only the consequence. */
+function withoutRepetition(risk: Statement, causes: readonly Statement[]): Statement {
+  if (risk.id !== 'copying-stopped') return risk;
+  const isStated = causes
+    .flatMap((cause) => (cause.id === 'faults' ? cause.faults : []))
+    .some(({ kind, part }) => kind === 'replication' && part === risk.part);
+  return isStated ? { id: 'uncopied-data', count: risk.count } : risk;
+}
+
 export function diagnoseOnline(present: DiagnosisContext): Diagnosis {
   const { situation, faults } = present;
   const repair = nextRepairOf(situation, faults);
@@ -89,7 +98,7 @@ export function diagnoseOnline(present: DiagnosisContext): Diagnosis {
   const reminder = gaps.length === 0 && topic !== 'fault' ? pending : undefined;
   const risks = reminder
     ? [stateFault(reminder, faults)]
-    : gaps.map((gap, index) => ({ ...gap, isMinor: index > 0 }));
+    : gaps.map((gap, index) => ({ ...withoutRepetition(gap, causes), isMinor: index > 0 }));
   const others = otherFaultsIn(situation, faults, [...named, reminder?.part]);
   const listsFaults = state !== 'tolerated' && countGroups(faults) > 1;
   const lostLogs = loss !== undefined && loss.id !== 'data-lost';

@@ -84,6 +84,8 @@ export const ONLINE_CLAUSES = {
   'no-second-copy': 'there is no second copy',
   'copying-stopped': ({ name, part, count }: With<'part' | 'count'>) =>
     `${name(part)} receives no logs${count > 0 ? `, and is ${describeCount(count, 'log')} behind` : ''}`,
+  'uncopied-data': ({ count }: With<'count'>) =>
+    `${count > 0 ? `the data in ${describeCount(count, 'uncopied log')}` : 'new data'} is at risk`,
   'copy-queue': ({ name, part, count }: With<'part' | 'count'>) =>
     `${name(part)} is ${describeCount(count, 'log')} behind`,
   'disk-filling': ({ name, part, ms }: With<'part' | 'ms'>) =>
