@@ -5,8 +5,12 @@ import {
   completeRemainingSteps,
   DOCUMENTED_CONFIGURATION,
   INITIAL_WIZARD_STATE,
+  scenarioForConfiguration,
 } from '#widgets/installation/index.ts';
-import { FailureDiagnosis } from '#components/widgets/installation/FailureDiagnosis.tsx';
+import {
+  FailureDiagnosis,
+  RemainingRisksList,
+} from '#components/widgets/installation/FailureDiagnosis.tsx';
 import { InstallWizard } from '#components/widgets/installation/InstallWizard.tsx';
 
 test.each([
@@ -100,4 +104,14 @@ test('the diagnosis describes a refused move instead of giving it as a downtime'
   expect(container.textContent).toContain(
     'In your cluster, the mailbox server cannot be moved. When the same test runs on a correctly',
   );
+});
+
+test('the verdict links to the source of a risk, and shows no URL', () => {
+  const cluster = scenarioForConfiguration(loadScenario('set-up'), DOCUMENTED_CONFIGURATION);
+  const nodes = cluster.nodes.map((node) => ({ ...node, paths: 1 }));
+  const { container } = render(
+    <RemainingRisksList cluster={{ ...cluster, nodes }} answers={DOCUMENTED_CONFIGURATION} />,
+  );
+  expect(container.querySelector('li > a')?.getAttribute('href')).toMatch(/^https:\S+\/19639\//);
+  expect(container.textContent).not.toContain('://');
 });

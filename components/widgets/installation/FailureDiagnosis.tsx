@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Scenario, ScriptedRun } from '#model';
-import { configurationWarningsFor } from '#model/schema';
+import { configurationWarningsFor, type ConfigurationWarning } from '#model/schema';
 import {
   ALL_WIZARD_STEPS,
   getMistakeForSetting,
@@ -158,8 +158,8 @@ interface RemainingRisksProps {
 /** Lists the failures that can still affect a cluster that has passed every failover test. */
 export function RemainingRisksList({ cluster, answers }: RemainingRisksProps): VNode {
   const passwordMistake = getMistakeForSetting('password', answers);
-  const notes = [
-    ...(passwordMistake ? [INSTALL_CHOICES[passwordMistake.choice].why] : []),
+  const notes: readonly ConfigurationWarning[] = [
+    ...(passwordMistake ? [{ text: INSTALL_CHOICES[passwordMistake.choice].why }] : []),
     ...configurationWarningsFor(cluster),
   ];
   return (
@@ -175,8 +175,16 @@ export function RemainingRisksList({ cluster, answers }: RemainingRisksProps): V
         <>
           <p>The tests do not cover the following risks:</p>
           <ul>
-            {notes.map((note) => (
-              <li key={note}>{note}</li>
+            {notes.map(({ text, source }) => (
+              <li key={text}>
+                {text}
+                {source && (
+                  <>
+                    {' '}
+                    Source: <a href={source.address}>{source.title}</a>.
+                  </>
+                )}
+              </li>
             ))}
           </ul>
         </>

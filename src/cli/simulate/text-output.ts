@@ -222,9 +222,9 @@ function formatSnapshots(simulation: SimulationResult, from: Instant, columns: n
 }
 
 function formatConfigurationWarnings({ run }: SimulationResult, columns: number): string[] {
-  const rows = configurationWarningsFor(run.plan.scenario).map((text) => [
+  const rows = configurationWarningsFor(run.plan.scenario).map(({ text, source }) => [
     '',
-    withAuthorNames(run.plan, text),
+    withAuthorNames(run.plan, text) + (source ? ` Source: ${source.address}` : ''),
   ]);
   return rows.length > 0
     ? ['', 'Configuration warnings', ...formatTextTable(rows, [0, columns - 2])]

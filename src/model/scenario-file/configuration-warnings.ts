@@ -5,8 +5,14 @@ import { isWindows2008OrLater, isWindows2016OrLater } from '../core/scenario/win
 import type { GroupDefinition, NetworkDefinition, Scenario } from '../core/scenario/types.ts';
 import { usesRemoteWitness, witnessTypeOf } from '../core/witnesses/index.ts';
 
+export interface ConfigurationWarning {
+  readonly text: string;
+  /** A web page that supports the warning. A source without a URL is named in the text. */
+  readonly source?: { readonly title: string; readonly address: string };
+}
+
 /** Returns warnings about a configuration that is valid but unsupported or unwise. */
-type WarningCheck = (scenario: Scenario) => string | readonly string[];
+type WarningCheck = (scenario: Scenario) => string | readonly (ConfigurationWarning | string)[];
 
 const joinIds = (ids: readonly string[]): string => ids.join(', ');
 
@@ -52,6 +58,12 @@ const REDUNDANCY =
   'To avoid single points of failure, a single copy cluster usually has redundant power, networks and storage';
 const REDUNDANCY_SOURCE = 'P. Cunningham, “Single Copy Clusters”, 2009';
 
+const SINGLE_PATH_SOURCE = {
+  title: 'Experts Exchange: Adventures in Exchange 2007 Clustering',
+  address:
+    'https://www.experts-exchange.com/articles/19639/Adventures-in-Exchange-2007-Clustering.html',
+};
+
 const storagePaths: WarningCheck = ({ nodes, arrays: [array] }) => {
   // This warning applies only to scenarios with shared storage.
   if (!array || array.node !== undefined) return [];
@@ -59,7 +71,10 @@ const storagePaths: WarningCheck = ({ nodes, arrays: [array] }) => {
   return [
     ...(singlePathNodes.length > 0
       ? [
-          `${describeList(singlePathNodes)} ${singlePathNodes.length === 1 ? 'has' : 'each have'} only one storage path, so one failed cable or adapter disconnects the node from its disks. An administrator has reported problems with this design (https://www.experts-exchange.com/articles/19639/Adventures-in-Exchange-2007-Clustering.html)`,
+          {
+            text: `${describeList(singlePathNodes)} ${singlePathNodes.length === 1 ? 'has' : 'each have'} only one storage path, so one failed cable or adapter disconnects the node from its disks. An administrator has reported problems with this design`,
+            source: SINGLE_PATH_SOURCE,
+          },
         ]
       : []),
     ...(array?.controllers.length === 1
@@ -227,7 +242,11 @@ const WARNING_CHECKS: readonly WarningCheck[] = [
  * Returns a warning, with its source, for each unsupported or unwise choice in a cluster. Warnings
  * do not stop a run, which shows their consequences. Standalone servers get no warnings.
  */
-export function configurationWarningsFor(scenario: Scenario): readonly string[] {
+export function configurationWarningsFor(scenario: Scenario): readonly ConfigurationWarning[] {
   if (scenario.quorum === null) return [];
-  return WARNING_CHECKS.flatMap((check) => check(scenario)).map((warning) => `${warning}.`);
+  return WARNING_CHECKS.flatMap((check) => check(scenario)).map((warning) =>
+    typeof warning === 'string'
+      ? { text: `${warning}.` }
+      : { ...warning, text: `${warning.text}.` },
+  );
 }

@@ -22,7 +22,7 @@ import { checkScenarioVersionIsDescribed } from './version-checks.ts';
 export { CLUSTER_PROPERTIES } from '../cluster/properties/definitions.ts';
 export type { PropertyName, PropertyRange } from '../cluster/properties/definitions.ts';
 export { withAuthorNames };
-export { configurationWarningsFor } from './configuration-warnings.ts';
+export { configurationWarningsFor, type ConfigurationWarning } from './configuration-warnings.ts';
 export type { ScenarioOverrides } from './overrides.ts';
 export {
   findParameterConflicts,

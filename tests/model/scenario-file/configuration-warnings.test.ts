@@ -1,12 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { loadScenario } from '#authoring';
+import type { Scenario } from '#model';
 import { configurationWarningsFor, checkScenario } from '#model/schema';
 import { largeFile, validFile, withValue } from './support.ts';
+
+const textsFor = (scenario: Scenario): readonly string[] =>
+  configurationWarningsFor(scenario).map(({ text }) => text);
 
 function warningsFor(file: object): readonly string[] {
   const { scenario, problems } = checkScenario('x', file);
   expect(problems).toEqual([]);
-  return scenario ? configurationWarningsFor(scenario) : [];
+  return scenario ? textsFor(scenario) : [];
 }
 
 /** Returns a Windows Server 2003 cluster that gets no warnings. */
@@ -37,11 +41,9 @@ test('a standalone server gets no warnings', () => {
 });
 
 test('servers with local disks get no warnings about shared storage', () => {
-  expect(configurationWarningsFor(loadScenario('ccr'))).toEqual([]);
-  expect(configurationWarningsFor(loadScenario('ccr', { profile: 'windows-server-2008' }))).toEqual(
-    [],
-  );
-  expect(configurationWarningsFor(loadScenario('scr'))).toEqual([]);
+  expect(textsFor(loadScenario('ccr'))).toEqual([]);
+  expect(textsFor(loadScenario('ccr', { profile: 'windows-server-2008' }))).toEqual([]);
+  expect(textsFor(loadScenario('scr'))).toEqual([]);
 });
 
 describe('network validation', () => {
@@ -137,7 +139,7 @@ describe('power and storage validation', () => {
 
   test('warns about a single storage path or controller', () => {
     expect(warningsFor(withValue(bestPracticeFile(), 'nodes.1.paths', 1))).toEqual([
-      expect.stringMatching(/^NODE2 has only one storage path, .*https:\S+\/19639\//),
+      expect.stringMatching(/^NODE2 has only one storage path, /),
     ]);
     expect(warningsFor(withValue(bestPracticeFile(), 'storage.controllers', ['A']))).toEqual([
       expect.stringMatching(/^All storage paths use the same controller \(A\)\. /),
@@ -285,7 +287,7 @@ test('each warning for a cluster with several design flaws cites its source', ()
 });
 
 test('a DAG gets no warning about having only one network', () => {
-  expect(configurationWarningsFor(loadScenario('dag')).join()).not.toContain('KB 258750');
+  expect(textsFor(loadScenario('dag')).join()).not.toContain('KB 258750');
 });
 
 test('a DAG database with two copies on one server gets a warning', () => {
@@ -293,7 +295,7 @@ test('a DAG database with two copies on one server gets a warning', () => {
   const databases = dag.databases
     .slice(0, 1)
     .map(({ id, copies }) => ({ id, copies: [...copies, ...copies] }));
-  expect(configurationWarningsFor({ ...dag, databases })).toContainEqual(
+  expect(textsFor({ ...dag, databases })).toContainEqual(
     expect.stringContaining('DB1 has two copies on the same server'),
   );
 });

@@ -37,7 +37,12 @@ test('quorum warnings count only the nodes that have a vote', () => {
   const file = fileWithout('dag');
   const warnings = () => {
     const { scenario } = checkScenario('x', file);
-    return scenario && configurationWarningsFor(scenario).join();
+    return (
+      scenario &&
+      configurationWarningsFor(scenario)
+        .map(({ text }) => text)
+        .join()
+    );
   };
   file.nodes.push({ id: 'MBX4', weight: 0 });
   expect(warnings()).not.toContain('no witness');

@@ -120,9 +120,10 @@ describe.each(singleMistakeConfigurations())(
 
     test('a failover test is traced to the wrong setting, or else a configuration warning reveals it', () => {
       expect(failed.length === 0).toBe(isHidden);
-      expect(failed.length > 0 || /KB 258750/.test(configurationWarningsFor(cluster).join())).toBe(
-        true,
-      );
+      expect(
+        failed.length > 0 ||
+          configurationWarningsFor(cluster).some(({ text }) => text.includes('KB 258750')),
+      ).toBe(true);
       for (const { id } of failed)
         expect(settingsCausingFailure(documented, answers, id)).toEqual(
           findMisconfiguredSettings(answers),
