@@ -109,7 +109,7 @@ const MAX_COLUMNS = 5;
 /** Returns the number of columns that spreads the parts evenly over as few rows as possible. */
 export function seriesColumnCount(partCount: number): number {
   const rows = Math.ceil(partCount / MAX_COLUMNS);
-  return rows > 1 ? Math.ceil(partCount / rows) : MAX_COLUMNS;
+  return Math.ceil(partCount / rows);
 }
 
 /** A built-in picture, or the design of a scenario. */

@@ -78,6 +78,6 @@ test.each([
   expect(seriesPartTitle({ title: 'Setting up DNS', short, description: '' })).toBe(expected);
 });
 
-test('the parts of a long series are spread evenly over the rows', () => {
-  expect([2, 5, 6, 7, 8, 9, 11].map(seriesColumnCount)).toEqual([5, 5, 3, 4, 4, 5, 4]);
+test('the parts of a series fill their row, or are spread evenly over several', () => {
+  expect([1, 2, 3, 5, 6, 7, 8, 9, 11].map(seriesColumnCount)).toEqual([1, 2, 3, 5, 3, 4, 4, 5, 4]);
 });
