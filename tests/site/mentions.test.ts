@@ -12,7 +12,8 @@ const focus = (names: string) => marker({ kind: 'focus', focus: names.split(',')
 function annotate(scenarioId: string, html: string, servers: { id: string; name: string }[] = []) {
   const scenario = loadBuiltInScenario(scenarioId);
   const frame = runTimedActions(planOf(scenario), []).frameAt(scenario.start);
-  const scene = `<div class="scene"><div class="scene-text"><p>${html}</p></div><div class="scene-figure"><figure id="a"><div class="diagram-area"><div class="cluster-diagram"></div></div></figure></div></div>`;
+  // The heading has the figure's ID, which must not hide the figure.
+  const scene = `<h2 id="a">A</h2><div class="scene"><div class="scene-text"><p>${html}</p></div><div class="scene-figure"><figure id="a"><div class="diagram-area"><div class="cluster-diagram"></div></div></figure></div></div>`;
   const { article, markers } = parseWithMarkers(scene);
   const [mentions] = annotateMentions(
     article,

@@ -4,6 +4,7 @@ import { renderToString } from 'preact-render-to-string';
 import { actionTextOf, layersIn } from '#authoring';
 import type { Plan } from '#model';
 import { layersLeftWithheld, type DiagramLayer } from '#presentation';
+import { findFigure } from '../find-figure.ts';
 import { layersAt, markersIn, selectsState, type Marker } from '../markers.ts';
 import type { PlacedMarker } from '../place-cues.ts';
 import { buildUpStillOf, needsBuildUpStill } from './build-up.ts';
@@ -17,7 +18,7 @@ function layersWithheldAt(
   markers: readonly Marker[],
   article: HTMLElement,
 ): DiagramLayer[] {
-  const player = article.getElementById(marker.cue.figure)?.querySelector('[data-simulation]');
+  const player = findFigure(article, marker.cue.figure)?.querySelector('[data-simulation]');
   const { revealed, withdrawn } = layersAt(marker, markers);
   return layersIn(player?.getAttribute('data-withheld'))
     .filter((layer) => !revealed.includes(layer) && !withdrawn.includes(layer))
@@ -77,7 +78,7 @@ export function addFailureFrames(
   const stateOf = ({ cue }: Marker): PlayableState | undefined => {
     const plan = plans.get(cue.figure);
     const isPlayer =
-      plan && article.getElementById(cue.figure)?.matches(':not([data-figure], [data-set-up])');
+      plan && findFigure(article, cue.figure)?.matches(':not([data-figure], [data-set-up])');
     return isPlayer ? playableStateOf(cue, plan) : undefined;
   };
   const hardwareOf = (id: string): string => Object.keys(plans.get(id)?.parts ?? {}).join();

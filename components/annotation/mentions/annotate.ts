@@ -2,6 +2,7 @@
 import { HTMLElement, TextNode, parse, type Node } from 'node-html-parser';
 import type { Mentions } from '#authoring';
 import type { PartName } from '#presentation';
+import { findFigure } from '../find-figure.ts';
 import { markParts } from '../../shared/diagram/mark-parts.ts';
 import { figureOfScene, selectsState, type Marker } from '../markers.ts';
 import type { Mention, MentionFinder } from './phrases.ts';
@@ -105,7 +106,7 @@ export function annotateMentions(
   // A figure such as the sequence view runs a simulation but does not draw the cluster.
   const drawn = new Map(
     [...finders].filter(([id]) =>
-      root.getElementById(id)?.querySelector('.diagram-area > .cluster-diagram'),
+      findFigure(root, id)?.querySelector('.diagram-area > .cluster-diagram'),
     ),
   );
   const mentions = new Map<HTMLElement, Mentions>();

@@ -1,7 +1,7 @@
 import { scrollToPlayer } from '../scroll-to-player.ts';
 import { $article, giveControlToReader, putOnStage } from '../article-store.ts';
 import { isBesideText } from '../figure-elements.ts';
-import { sceneShowing } from '../scenes.ts';
+import { sceneOfFigure, sceneShowing } from '../scenes.ts';
 import { isPinned } from '../pinned/pinned-elements.ts';
 import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 import { urlFragment } from '../../browser/url-fragment.ts';
@@ -58,8 +58,10 @@ const wasTargetShown = (): boolean => readFromHistory('shownFragment') === urlFr
 export function showFigureTargetedByUrl(): void {
   returnToPlaceOnBack();
   // This can run before the browser sets `:target`. A widget's share link is `#<id>=…`.
-  const [name = ''] = urlFragment().slice(1).split('=');
-  const target = document.getElementById(name);
+  const [name = '', state] = urlFragment().slice(1).split('=');
+  // A heading can have the same ID as the figure.
+  const sharedFigure = state === undefined ? undefined : sceneOfFigure(name)?.figure;
+  const target = sharedFigure ?? document.getElementById(name);
   const { figure, element: scene } = sceneShowing(target) ?? {};
   if (!target || !figure) return;
   const isTooLongToPin = isPinned(figure) && target.closest('.static-run') !== null;

@@ -104,6 +104,20 @@ export function duplicateHeadingIdProblems(
     );
 }
 
+/** Warns about a heading whose anchor is also a figure's ID. Only the links to that anchor are affected. */
+export const sharedAnchorWarnings = (
+  file: ArticleFile,
+  headings: readonly HeadingAnchor[],
+  figureIds: readonly string[],
+): Problem[] =>
+  headings
+    .filter(({ anchor }) => figureIds.includes(anchor))
+    .map(({ anchor, line = 1 }) => ({
+      ...locationOfNode(file, { position: { start: { line, column: 1 } } }),
+      message: `a figure also has the ID "${anchor}", so a link to #${anchor} leads only to the first of the two; reword this heading`,
+      isWarning: true,
+    }));
+
 /** True for `<a name="…">`, which is often left open and does not change the text after it. */
 const isLinkTarget = ({ name, attributes }: HtmlTag): boolean =>
   name === 'a' &&
