@@ -2,7 +2,7 @@ import { adjustableFigure } from '../figure-settings.ts';
 import { figureToMarkdown } from '../figure-text.ts';
 import { PICTURE_CAPTION, captionOf, type Widget } from '../widget.ts';
 import { SPLIT_BRAIN_NOTE, SPLIT_BRAIN_PANELS } from './split-brain-panels.ts';
-import { TAKEOVER_QUESTION, takeoverDesignOf, takeoverTextOf } from './shared-disk.ts';
+import { takeoverDesignOf, takeoverTextOf } from './shared-disk.ts';
 import { takeoverResultsOf } from './takeover.ts';
 import { TAKEOVER_SETTINGS } from './settings.ts';
 
@@ -31,7 +31,6 @@ export const Takeover = {
   example: '<Takeover caption="Only one rule works in both cases." />',
   toMarkdown(usage, { builtIn }) {
     const design = takeoverDesignOf(usage.attributes['rule']);
-    const text = takeoverTextOf(takeoverResultsOf(builtIn), design);
-    return figureToMarkdown(usage, { ...text, title: TAKEOVER_QUESTION });
+    return figureToMarkdown(usage, takeoverTextOf(takeoverResultsOf(builtIn), design));
   },
 } satisfies Widget;

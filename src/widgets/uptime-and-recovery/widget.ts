@@ -1,7 +1,7 @@
 import { adjustableFigure, parseSettings } from '../figure-settings.ts';
 import { figureToMarkdown } from '../figure-text.ts';
 import { FIGURE_CAPTION, type Widget } from '../widget.ts';
-import { recoveryTextOf, simulateRecoveries, uptimeYearOf } from './index.ts';
+import { recoveryTextOf, simulateRecoveries, UPTIME_TEXT, uptimeYearOf } from './index.ts';
 import { RECOVERY_SETTINGS, UPTIME_SETTINGS } from './settings.ts';
 
 export const Uptime = {
@@ -14,13 +14,7 @@ export const Uptime = {
   example: '<Uptime mtbf="30d" mttr="4h" caption="One outage a month." />',
   toMarkdown(usage) {
     const { description, formula } = uptimeYearOf(parseSettings(UPTIME_SETTINGS, usage.attributes));
-    // The page's note is about the strip, which the export does not have.
-    return figureToMarkdown(
-      usage,
-      { title: 'Uptime over a year' },
-      description,
-      `MTBF ÷ (MTBF + MTTR) = ${formula}`,
-    );
+    return figureToMarkdown(usage, UPTIME_TEXT, description, `MTBF ÷ (MTBF + MTTR) = ${formula}`);
   },
 } satisfies Widget;
 
@@ -34,7 +28,6 @@ export const Recovery = {
   example: '<Recovery rpo="1h" rto="2h" caption="Which designs meet both objectives?" />',
   toMarkdown(usage, { builtIn }) {
     const settings = parseSettings(RECOVERY_SETTINGS, usage.attributes);
-    const text = recoveryTextOf(simulateRecoveries(builtIn), settings);
-    return figureToMarkdown(usage, { ...text, title: 'Recovery timeline' });
+    return figureToMarkdown(usage, recoveryTextOf(simulateRecoveries(builtIn), settings));
   },
 } satisfies Widget;

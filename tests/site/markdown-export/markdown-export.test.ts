@@ -201,3 +201,13 @@ test('a quorum figure is exported in the state of a <Vote> above it that names n
 <Votes servers="4" witness="second" caption="Two sites." />`;
   expect(exportedBody(body)).toContain('**Quorum simulation.** Two sites.');
 });
+
+test.each([
+  ['<Uptime caption="A year." />', /^\*\*MTBF, MTTR and nines\.\*\* A year\. Real failures/],
+  [
+    '<Dumpster scenario="lcr" caption="Mail." />',
+    /^\*\*How long .*\?\*\* Mail\. The dumpster keeps/,
+  ],
+])('%s is exported with the title and note of the page', (tag, start) => {
+  expect(exportedBody(tag)).toMatch(start);
+});
