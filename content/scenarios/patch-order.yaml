@@ -1,3 +1,4 @@
+# No article shows this scenario. It stays so that links shared for it still play on its embedded page.
 title: Downtime when patching three replicas
 version: 1
 extends: ag-two-replicas

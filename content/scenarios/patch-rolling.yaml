@@ -14,3 +14,8 @@ try:
       - { at: 25s, service: online, owner: SQL1 }
       - { at: 205s, service: online, owner: SQL2 }
       - { outage: { atLeast: 5s, atMost: 6s } }
+  - id: too-soon
+    label: Restart SQL1 before SQL2 has caught up
+    ending: SQL2 was not synchronised, so clients waited for SQL1.
+    do: [0s restart SQL2, 47s restart SQL1]
+    expect: [{ at: 1m, service: down }, { at: 3m, service: online, owner: SQL1 }]
