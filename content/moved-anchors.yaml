@@ -177,7 +177,7 @@ nothing-is-broken:
 
 patch-night:
   ask-failback-back-at-noon: when-a-node-returns-from-maintenance
-  ask-patch-forgotten-forgotten: pausing-draining-and-stopping-a-node
+  ask-patch-forgotten-forgotten: checking-that-the-patched-node-is-ready
   why-did-the-healthy-server-stop: how-a-driver-update-causes-quorum-loss
   which-server-first: which-node-to-patch-first
   does-a-pause-empty-a-server: pausing-draining-and-stopping-a-node
