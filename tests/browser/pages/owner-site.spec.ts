@@ -178,6 +178,7 @@ test('The owner’s name, logo, links and About page come from the content folde
   expect(read('sitemap.xml')).toContain(`${siteUrl}/about/`);
   for (const list of ['feed.xml', 'rss.xml', 'archive/index.html'])
     expect(read(list)).not.toContain('About Kim');
+  expect(read('articles/post-1/index.html')).toContain('By Kim Akers · ');
   expect(read('articles/post-1/index.html')).toContain('{"@type":"Person","name":"Kim Akers"}');
 });
 
