@@ -64,6 +64,13 @@ test.each(journey.steps)('after $id, the active disk still has every copied log'
   expect([journey.log - 1, journey.log].map(copiesOf)).toEqual([2, isCopied ? 2 : 1]);
 });
 
+test('the lost log holds a message as well as the draft, as it does in <Redelivery>', () => {
+  renderOneChange({ after: 'write', disk: 'log' });
+  const lost = (kind: string): number =>
+    count(`.draft-log[data-state="lost"] [href="#change-${kind}"]`);
+  expect([lost('message'), lost('edit')]).toEqual([1, 1]);
+});
+
 test('the magnifier appears only when the copied log is inspected', () => {
   const inspected = journey.steps.filter(({ id }) => {
     renderOneChange({ after: id });
