@@ -43,7 +43,7 @@ function MagnifiedOutage({ x, mttr }: { readonly x: number; readonly mttr: numbe
       <g data-tone="failed">
         <Bracket from={outage.from} to={outage.to} y={134} depth={-6} />
         <Text x={(outage.from + outage.to) / 2} y={150}>
-          MTTR
+          Time to repair
         </Text>
       </g>
     </>
@@ -58,7 +58,7 @@ function YearStrip({ mtbf, mttr, outages }: UptimeYear): VNode {
     <svg class="plot" height="156">
       <g data-tone="online">
         <Text x={(start + Math.min(1, end)) / 2} y={16}>
-          MTBF
+          Time between failures
         </Text>
         <Bracket from={start} to={end} y={22} depth={6} />
         <Bar class="uptime-year" from={0} to={1} y={35} height={32} rx={8} />
@@ -160,13 +160,13 @@ export function UptimeStrip({
       lesson={year.lesson}
     >
       <DurationSlider
-        label="Time between failures (MTBF)"
+        label="Time between failures"
         stops={MTBF_STOPS}
         hours={year.mtbf}
         onChange={(mtbf) => setSettings({ ...settings, mtbf })}
       />
       <DurationSlider
-        label="Time to repair (MTTR)"
+        label="Time to repair"
         stops={MTTR_STOPS}
         hours={year.mttr}
         onChange={(mttr) => setSettings({ ...settings, mttr })}

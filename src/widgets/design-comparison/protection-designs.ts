@@ -28,21 +28,21 @@ export const PROTECTION_DESIGNS = {
     hasServer: true,
     hasCopy: false,
     name: 'Second server (SCC)',
-    lesson: 'A second server (SCC) does not protect the data.',
+    lesson: 'A second server does not protect the data.',
   },
   copy: {
     design: 'lcr',
     hasServer: false,
     hasCopy: true,
     name: 'Second copy (LCR)',
-    lesson: 'A second copy (LCR) does not protect the server.',
+    lesson: 'A second copy does not protect the server.',
   },
   both: {
     design: 'ccr',
     hasServer: true,
     hasCopy: true,
     name: 'Both (CCR)',
-    lesson: 'Even with both spares (CCR), you still need a backup.',
+    lesson: 'Even with both spares, you still need a backup.',
   },
 } as const;
 

@@ -24,7 +24,7 @@ export const RECOVERY_DESIGNS: readonly {
   },
   {
     id: 'lcr',
-    label: 'LCR',
+    label: '2nd copy',
     remedy: 'Switch to the copy',
     lesson: 'With a second copy, only the latest changes are lost.',
     recovery:
@@ -32,7 +32,7 @@ export const RECOVERY_DESIGNS: readonly {
   },
   {
     id: 'scc',
-    label: 'SCC',
+    label: '2nd server',
     remedy: 'New disks, then a restore',
     lesson: 'A second server does not help if it shares the failed disks.',
     recovery:
@@ -40,7 +40,7 @@ export const RECOVERY_DESIGNS: readonly {
   },
   {
     id: 'ccr',
-    label: 'CCR',
+    label: 'Both',
     remedy: 'Manual failover (assumed)',
     lesson: 'A copy on a second server misses only the latest changes.',
     recovery: `Cluster continuous replication keeps a copy on a second server. An administrator fails over after 10 minutes. The figure ${CCR_DISK_CAVEAT}`,

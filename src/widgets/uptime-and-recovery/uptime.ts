@@ -36,7 +36,7 @@ export interface UptimeYear {
 }
 
 export const UPTIME_TEXT: FigureText = {
-  title: 'MTBF, MTTR and nines',
+  title: 'Uptime over a year',
   note: 'Real failures are not evenly spaced. Short outages are drawn wider than they are.',
 };
 
@@ -53,8 +53,8 @@ function describeNextNine(mtbf: number, unavailability: number): string {
   const next = countNines(unavailability) + 1;
   if (next > TARGET_NINES) return 'Five nines need rare failures and very fast recovery.';
   const mttr = mtbf / (10 ** next - 1);
-  const alternative = mttr < Math.min(...MTTR_STOPS) ? ' or raise the MTBF' : '';
-  return `For ${next === 1 ? 'one' : 'another'} nine, cut the MTTR to about ${formatHours(mttr, 'floor')}${alternative}.`;
+  const alternative = mttr < Math.min(...MTTR_STOPS) ? ' or fail less often' : '';
+  return `For ${next === 1 ? 'one' : 'another'} nine, repair in about ${formatHours(mttr, 'floor')}${alternative}.`;
 }
 
 /** Lays out a year in which every failure and repair takes exactly the mean time. */

@@ -74,7 +74,7 @@ export const FIGURE_CASES: Readonly<Record<string, FigureCase>> = {
       ['mtbf="999h" mttr="30m"', { '[role="status"]': /4\.38\shours/ }],
       ['mtbf="7d"', { '.uptime-outage': 50 }],
     ],
-    leftToJourney: '[aria-label*="MTBF"]',
+    leftToJourney: '[aria-label*="between failures"]',
     printed: { '.slider-handle:visible': 2 },
   },
   'recovery-timeline': {

@@ -22,7 +22,7 @@ test('Halving the repair time halves the magnified outage, and a shorter MTBF ad
   const widthOfAnHour = await width();
   await page.getByRole('button', { name: 'select state 2' }).press('Enter');
   await expect.poll(width).toBeCloseTo(widthOfAnHour / 2);
-  await page.getByRole('slider', { name: 'MTBF' }).press('Home');
+  await page.getByRole('slider', { name: 'Time between failures' }).press('Home');
   await expect(page.locator('.uptime-outage')).toHaveCount(52);
 });
 
@@ -120,7 +120,7 @@ test('A reader follows one change, and fails each disk @desktop', async ({ page 
       await slider.press('ArrowRight');
       await expect(figure.locator(`[data-after="${after}"]`)).toBeVisible();
     }
-    await slider.fill('5.5');
+    await slider.fill('3.5');
     await expect(figure.locator('[data-after="inspect"] .replayed-draft .draft')).toBeVisible();
   });
 
