@@ -16,7 +16,7 @@ export const RECOVERY_DESIGNS: readonly {
 }[] = [
   {
     id: 'backup',
-    label: 'Backup only',
+    label: 'No spare',
     remedy: 'New disks, then a restore',
     lesson: 'Every change since the last backup is lost.',
     recovery:
@@ -24,7 +24,7 @@ export const RECOVERY_DESIGNS: readonly {
   },
   {
     id: 'lcr',
-    label: '2nd copy',
+    label: 'Copy',
     remedy: 'Switch to the copy',
     lesson: 'With a second copy, only the latest changes are lost.',
     recovery:
@@ -32,7 +32,7 @@ export const RECOVERY_DESIGNS: readonly {
   },
   {
     id: 'scc',
-    label: '2nd server',
+    label: 'Server',
     remedy: 'New disks, then a restore',
     lesson: 'A second server does not help if it shares the failed disks.',
     recovery:
@@ -129,7 +129,7 @@ function recoveryTableOf(results: RecoveryResults, settings: RecoverySettings): 
   return {
     label: 'Downtime and data loss of each design',
     note: `The database disk and the log disk fail ${formatHours(age)} after the last backup. The RPO is ${formatHours(rpo)}, and the RTO is ${formatHours(rto)}.`,
-    headings: ['Design', 'Data lost', 'Downtime', 'Result'],
+    headings: ['Spare', 'Data lost', 'Downtime', 'Result'],
     rows: RECOVERY_DESIGNS.map(({ id, label, recovery }) => {
       const { loss, lostItems, downtime, verdicts } = incidentOf(results, {
         ...settings,

@@ -66,7 +66,7 @@ test('the Markdown export compares the designs and includes the caveat about CCR
     exercise: findExercise,
     listed: () => [],
   });
-  expect(markdown).toContain('| SCC | 2 h: 1,920 messages');
-  expect(markdown).toContain('| LCR | 10 s: 1 draft');
+  expect(markdown).toContain('| Server | 2 h: 1,920 messages');
+  expect(markdown).toContain('| Copy | 10 s: 1 draft');
   expect(markdown).toContain(CCR_DISK_CAVEAT);
 });
