@@ -203,7 +203,7 @@ test('a quorum figure is exported in the state of a <Vote> above it that names n
 });
 
 test.each([
-  ['<Uptime caption="A year." />', /^\*\*MTBF, MTTR and nines\.\*\* A year\. Real failures/],
+  ['<Uptime caption="A year." />', /^\*\*Uptime over a year\.\*\* A year\. Real failures/],
   [
     '<Dumpster scenario="lcr" caption="Mail." />',
     /^\*\*How long .*\?\*\* Mail\. The dumpster keeps/,
