@@ -2,6 +2,7 @@ import { differsByTypo, tokenize } from './tokenize.ts';
 
 /** Shorter words are too often one letter away from an unrelated word. */
 const MIN_SUBSTITUTION_LENGTH = 6;
+const MIN_PAIR_LENGTH = 8;
 
 /** The words that a misspelt query word can be corrected to. */
 export interface Dictionary {
@@ -32,8 +33,10 @@ export function correctSpelling(
   word: string,
 ): string {
   // Words with digits are not corrected, because a similar number is a different event ID.
-  if (word.length < 4 || /\d/.test(word) || vocabulary.some((known) => known.startsWith(word)))
-    return word;
+  if (word.length < 4 || /\d/.test(word) || vocabulary.includes(word)) return word;
+  // "fileshare" starts -FileShareWitness, but a short pair such as "for a" may be an unfinished word.
+  if (vocabulary.some((known) => known.startsWith(word)))
+    return (word.length >= MIN_PAIR_LENGTH && wordPairs.get(word)) || word;
   // Typos in the first letter are rare, so require it to match.
   const isCandidate = (known: string): boolean => known.length > 3 && known[0] === word[0];
   return (
