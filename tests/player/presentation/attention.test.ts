@@ -82,6 +82,11 @@ test.each([
   ],
   ['scc-two-nodes', ['0s cut private'], ['transport', 'cluster', 'heartbeats', 'networks']],
   ['scc-two-nodes', ['0s fail Q'], ['cluster', 'locks', 'quorum']],
+  // Microsoft, "Mechanics and guidelines of lease, cluster, and health check timeouts": the lease
+  // and the health check monitor only the primary replica, and the lease has its own thread.
+  ['ag-three-replicas', ['0s hang-service SQL2.sql'], ['session']],
+  ['ag-three-replicas', ['0s hang-service SQL1.sql', '9.5s wake SQL1.sql'], ['lease']],
+  ['ag-three-replicas', ['0s hang-check SQL1.sql', '30s wake SQL1.sql'], ['health-check']],
 ])('in %s, the key moments and ending of %j reveal only %j', (scenario, actions, revealed) => {
   const run = runOf(scenario, ...actions);
   const from = run.firstActionAt ?? 0;

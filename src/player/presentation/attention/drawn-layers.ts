@@ -12,6 +12,7 @@ export function layersOfDiagram(frame: Frame): readonly DiagramLayer[] {
   const hasHub = layout !== 'sites' && mail !== null;
   const hasGroup = nodes.length > 1 && !hasCopy && !databases && !replicas;
   const hasQuorumDisk = hasGroup && storage.disks.some(({ holds }) => holds === 'quorum');
+  const hasTimeouts = replicas !== null;
   const has: Record<DiagramLayer, boolean> = {
     logs: hasCopy,
     shipping: hasCopy,
@@ -27,6 +28,9 @@ export function layersOfDiagram(frame: Frame): readonly DiagramLayer[] {
     networks: true,
     quorum: hasQuorumDisk,
     resources: hasGroup,
+    session: hasTimeouts,
+    lease: hasTimeouts,
+    'health-check': hasTimeouts,
   };
   return DIAGRAM_LAYERS.filter((layer) => has[layer]);
 }
