@@ -110,6 +110,14 @@ test('12 s into a server freeze, the session timeout has expired, but the frozen
   expect(replicas?.status).toEqual(['Writes are unavailable', 'commits are waiting']);
 });
 
+// Microsoft, error 19407: a suspended virtual machine finds that its lease has expired when it resumes.
+test('a server that resumes after the failover shows when it detected its expired lease', () => {
+  const run = simulateFreeze(plan, { target: 'machine', seconds: 40 });
+  const leaseAt = (seconds: number) =>
+    run.frameAt((run.firstActionAt ?? 0) + seconds * 1_000).replicas?.timeouts[0]?.statusText;
+  expect([39, 40].map(leaseAt)).toEqual(['not enforced', 'detected at\u00a00:40']);
+});
+
 test('the outcome of a long server freeze explains why the lease did not determine it', () => {
   const { text, why } = freezeOutcomeOf(simulateFreeze(plan, { target: 'machine', seconds: 25 }));
   expect(text).toBe('The heartbeat timeout determines the outcome');
