@@ -11,14 +11,17 @@ export function fallbackAnchors(anchor: string): readonly string[] {
 }
 
 /**
- * A simulation that changes its scenario can keep the old scenario's name as its ID. Returns the
- * embedded page of the old scenario, which can still play the links that were shared for it.
+ * A simulation that changes its scenario keeps its ID. If a fragment links to a run of the old
+ * scenario, returns that scenario's embedded page, which can still play the run.
  */
-function pageOfReplacedScenario(figure: Element, scenario: string | undefined): URL | null {
-  if (figure.id !== scenario || document.querySelector(`[data-scenario="${CSS.escape(scenario)}"]`))
-    return null;
+export function pageOfReplacedScenario(figure: Element, fragment: string): URL | null {
+  const [, name, scenario, rest] =
+    /^#(.+?)(?:=|%3D)([\w-][\w.-]*)((?:@|%40).*)$/i.exec(fragment) ?? [];
+  // `#run=…` accepts any simulation of its scenario.
+  const scope = name === 'run' ? document : figure;
+  if (!scenario || scope.querySelector(`[data-scenario="${scenario}"]`)) return null;
   const embedLink = figure.querySelector<HTMLAnchorElement>('[data-embed-link]');
-  return embedLink && new URL(`../${scenario}/${urlFragment()}`, embedLink.href);
+  return embedLink && new URL(`../${scenario}/#run=${scenario}${rest}`, embedLink.href);
 }
 
 /**
@@ -41,7 +44,7 @@ export function redirectOutdatedAnchor(): void {
     const link = found.matches('.moved-section')
       ? found.querySelector('a')
       : found.closest<HTMLAnchorElement>('.prose a[href]');
-    const replaced = pageOfReplacedScenario(found, scenario);
+    const replaced = pageOfReplacedScenario(found, urlFragment());
     if (replaced) location.replace(replaced);
     else if (link && link.pathname !== location.pathname) {
       const redirectUrl = new URL(link.href);

@@ -15,7 +15,7 @@ const SPELLS_UNITS =
 
 export const COMPONENT_NOTES: Partial<Record<MdxComponentName, readonly string[]>> = {
   Simulation: [
-    'If you change the scenario of a published simulation, set "id" to the old scenario’s name. Its anchor then stays the same, and links to runs of the old scenario open on that scenario’s embedded page.',
+    'If you change the scenario of a published simulation, keep its "id", or set "id" to the old scenario’s name if it had none. Its anchor then stays the same, and links to runs of the old scenario open on that scenario’s embedded page.',
     'If the scenario’s file name is not ASCII, set "id".',
     'A phone does not pin a large diagram, such as one with two rows of servers. The text gets static diagrams instead.',
     'Print leaves out each sentence of the caption that begins with "Choose", "Click", "Drag", "Press", "Select" or "Tap".',
