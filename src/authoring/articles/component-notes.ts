@@ -98,7 +98,10 @@ export const LAYER_DESCRIPTIONS: Readonly<Record<DiagramLayer, string>> = {
   locks:
     'The padlocks on a shared array. A cluster of three or four nodes has them only without votes or switches.',
   name: 'The network name that users connect to.',
-  heartbeats: 'The hearts on every network.',
+  heartbeats: 'The hearts on every network, and an availability group’s heartbeat timeout.',
+  session: 'An availability group’s session timeout.',
+  lease: 'An availability group’s lease timeout.',
+  'health-check': 'An availability group’s health check timeout.',
   networks: 'The private network, and the public network’s label.',
   resources: 'The resources in a cluster node. Without them, the node has one box for its service.',
 };
