@@ -223,6 +223,15 @@ test('a missing copy does not hide that the cluster needs both votes', () => {
   expect(idsOf(risks)).toEqual(['no-second-copy', 'next-failure NODE1 NODE2']);
 });
 
+// Microsoft, Datacenter switchovers: the second site uses an alternate witness, which the model lacks.
+test('the ending of a datacentre switchover does not claim that the second site has no vote to spare', () => {
+  const { risks } = diagnose(
+    'dag-two-sites',
+    '0s cut link; 0s power-off MBX1; 0s power-off MBX2; 0s fail share; 10m force-quorum MBX3 MBX4',
+  );
+  expect(risks.map(({ id }) => id)).not.toContain('next-failure');
+});
+
 test('a backup is not the only hope while an old database file has the deleted mailbox', () => {
   const { precautions } = diagnose('ccr', 'power-off NODE1; fail L; purge-mailbox SG1');
   expect(idsOf(precautions)).not.toContain('mailbox-in-backup');

@@ -28,8 +28,8 @@ function VoteMarkers(tally: TallyView): VNode {
   );
 }
 
-function VoteCount({ counted, atMost = counted, total, needed, isSuspended }: TallyView): VNode {
-  if (isSuspended) return <span>Votes are not counted</span>;
+function VoteCount({ counted, atMost = counted, total, needed, countText }: TallyView): VNode {
+  if (countText) return <span>{countText}</span>;
   const count =
     atMost > counted
       ? `${counted} or ${describeCount(atMost, 'vote')}`
@@ -57,7 +57,7 @@ interface TallyProps {
 }
 
 function Tally({ tally, siteName, hasOtherPartitions }: TallyProps): VNode {
-  const { verdict, tone, counted, site, isSuspended } = tally;
+  const { verdict, tone, counted, site, countText } = tally;
   return (
     <div
       class="vote-tally"
@@ -66,7 +66,7 @@ function Tally({ tally, siteName, hasOtherPartitions }: TallyProps): VNode {
       data-votes={counted}
       data-side={siteName && site}
     >
-      {!isSuspended && <VoteMarkers {...tally} />}
+      {!countText && <VoteMarkers {...tally} />}
       <span class="tally-text">
         <span>
           {hasOtherPartitions &&

@@ -30,6 +30,9 @@ function resourceFailuresOf({ scenario, mainGroup, parts }: Plan): readonly Fail
 export const membersOf = ({ world }: Situation): World['nodes'] =>
   world.nodes.filter(({ system, service }) => system.value === 'up' && service.value === 'running');
 
+const isSwitchedOver = (situation: Situation): boolean =>
+  membersOf(situation).some(({ forced, evicted }) => forced && evicted.value.length > 0);
+
 const isSurvivedAtStart = memoise(
   (plan: Plan, action: string): boolean => !outageAfter(initialSituationOf(plan), action),
 );
@@ -84,6 +87,8 @@ export function riskOfServerFailure(state: DiagnosisContext): Statement | undefi
   for (const [failure, node] of failuresToTry(state)) {
     const prediction = predict(situation, actionOf(failure, node));
     if (!prediction) continue;
+    // A real switchover gives the surviving site new votes, which the model does not count.
+    if (prediction.blocker === 'no-quorum' && isSwitchedOver(situation)) continue;
     // With no vote to spare, a passive voter matters as much as the active node.
     const isNeededVoter = (id: string): boolean =>
       id === node || predict(situation, actionOf(failure, id))?.blocker === 'no-quorum';

@@ -21,8 +21,8 @@ export interface TallyView {
   readonly needed: number;
   /** The number of votes that dynamic quorum has removed from the total. */
   readonly removed: number;
-  /** True if the count would omit running members, because quorum is forced. */
-  readonly isSuspended?: boolean;
+  /** The text that replaces the count where the count would mislead, as in forced quorum. */
+  readonly countText?: string | undefined;
 }
 
 /** The votes of the whole cluster, across all its partitions. */

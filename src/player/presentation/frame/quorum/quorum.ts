@@ -1,6 +1,7 @@
 import { usesDynamicQuorum, type Execution, type Plan, type World } from '#model';
 import { diagramNameOf } from '../diagram-names.ts';
 import type { QuorumView, TallyView, VoteView } from './quorum-view.ts';
+import { evictedBySwitchover, SWITCHOVER_TALLY, votesAfterSwitchover } from './switchover.ts';
 import {
   hasVoteCount,
   runningPartitionsOf,
@@ -34,7 +35,7 @@ function tallyOf(
     total,
     needed,
     removed: usesDynamicQuorum(plan) ? Math.max(0, configuredVotesOf(plan) - total) : 0,
-    isSuspended: isForced && hasRemovedVote,
+    countText: isForced && hasRemovedVote ? 'Votes are not counted' : undefined,
   };
 }
 
@@ -58,8 +59,14 @@ export function quorumView(execution: Execution, world: World): QuorumView | nul
     found.length > 0
       ? found.toSorted((a, b) => positionOf(a) - positionOf(b))
       : [{ members: [], votes: votesOfMembers(plan, world, []) }];
+  const votes = Object.fromEntries(
+    world.voters.value.map((id) => [id, voteStateOf(id, partitions)]),
+  );
   return {
-    votes: Object.fromEntries(world.voters.value.map((id) => [id, voteStateOf(id, partitions)])),
-    tallies: partitions.map((partition) => tallyOf(plan, partition, partitions)),
+    votes: votesAfterSwitchover(plan, world, partitions, votes),
+    tallies: partitions.map((partition) => ({
+      ...tallyOf(plan, partition, partitions),
+      ...(evictedBySwitchover(world, partition).length > 0 && SWITCHOVER_TALLY),
+    })),
   };
 }
