@@ -8,6 +8,7 @@ import { BlockedLabel } from '../parts/servers/Blocked.tsx';
 import { Part } from '../parts/Part.tsx';
 import { Resource } from '../parts/servers/Resource.tsx';
 import { isNoteInTitle } from '../parts/servers/Server.tsx';
+import { LAGGED_QUEUE_ROWS, LaggedQueue } from './LaggedQueue.tsx';
 
 type CopyState = DagDatabasesView['rows'][number]['copies'][number]['state'];
 
@@ -22,12 +23,30 @@ interface DatabaseCopiesProps extends Pick<DagDatabasesView, 'rows'> {
   readonly isSmall: boolean;
 }
 
+/** Draws a row without a copy. If there is room, it holds the queue of a lagged copy above it. */
+function FreeRow({
+  rows,
+  server,
+  row,
+}: Omit<DatabaseCopiesProps, 'isSmall'> & { row: number }): VNode {
+  const queue = rows[row - 1]?.copies[server]?.laggedQueue;
+  const free = rows
+    .slice(row, row + LAGGED_QUEUE_ROWS)
+    .filter(({ copies }) => !copies[server]?.statusText);
+  return (
+    <div class="database-copy">
+      {queue && free.length === LAGGED_QUEUE_ROWS && <LaggedQueue {...queue} />}
+    </div>
+  );
+}
+
 /** Draws a DAG member's copies. Each database has the same row in every server. */
 export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesProps): VNode => (
   <div class="server-contents">
-    {rows.map(({ id: database, mountedCount, copies }) => {
+    {rows.map(({ id: database, mountedCount, copies }, row) => {
       const copy = copies[server];
-      if (!copy?.statusText) return <span key={database} class="database-copy" />;
+      if (!copy?.statusText)
+        return <FreeRow key={database} rows={rows} server={server} row={row} />;
       const { id, state, statusText, rank, condition, preference } = copy;
       const isClearFromSymbol = condition === 'up-to-date' || condition === 'server-down';
       // If a copy is behind, Exchange may not activate the copy that the administrator prefers.
@@ -47,7 +66,7 @@ export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesPro
           data-tone={state === 'mounted' && mountedCount > 1 ? 'failed' : tone}
         >
           {rank ? <b class="copy-rank">{rank}</b> : icon} <span>{database}</span>{' '}
-          {hasCopyBehind && isCandidate && !isSmall && (
+          {(rank !== null || (hasCopyBehind && isCandidate)) && !isSmall && (
             <small class="copy-preference">
               <span class="full-name">preference</span>
               <span class="short-name">pref.</span> {preference}{' '}

@@ -3,7 +3,7 @@ import type { Instant, Milliseconds } from '../../core/kernel/instant.ts';
 import { causeIdsOf, eventReasonForUserAction } from '../../core/kernel/rule.ts';
 import { createRefusal, type Refusal } from '../../core/wording/refusals.ts';
 import type { ReadContext, RunContext } from '../../subsystem.ts';
-import { remainingReplayTime } from './log-shipping.ts';
+import { copyReplayQueueLength } from './log-shipping.ts';
 import {
   databaseCopiesOf,
   isMounted,
@@ -104,11 +104,10 @@ export function stillHasPurgedMailbox(
 
 /** Ends or cancels automatic play-down. The logs that it has replayed stay replayed. */
 function endPlayDown(context: RunContext, copy: DatabaseCopy): void {
-  const { at, parameters } = context;
-  if (copy.playDownStartsAt !== null && copy.playDownStartsAt <= at) {
-    const queuedLogs = remainingReplayTime(context, copy, at) / parameters.replayDurationPerLog;
-    copy.replayedLog = newestLogAtTime(context, copy, at) - Math.ceil(queuedLogs);
-  }
+  const { at } = context;
+  if (copy.playDownStartsAt !== null && copy.playDownStartsAt <= at)
+    copy.replayedLog =
+      newestLogAtTime(context, copy, at) - copyReplayQueueLength(context, copy, at);
   copy.playDownStartsAt = null;
 }
 

@@ -73,6 +73,16 @@ export function remainingReplayTime(
   return Math.max(0, queuedLogs * replayDurationPerLog - playedDownFor);
 }
 
+/** Returns the number of logs that a copy has received but not yet replayed. */
+export function copyReplayQueueLength(
+  readContext: ReadContext,
+  copy: DatabaseCopy,
+  at: Instant,
+): number {
+  const { replayDurationPerLog } = readContext.plan.scenario.parameters;
+  return Math.ceil(remainingReplayTime(readContext, copy, at) / replayDurationPerLog);
+}
+
 /** Returns the other database copies that block log truncation because they still need logs. */
 function copiesBlockingTruncation(
   context: RunContext,

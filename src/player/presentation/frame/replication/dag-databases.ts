@@ -14,6 +14,7 @@ import {
   type World,
 } from '#model';
 import type { DisplayStatus } from '../display-status.ts';
+import { laggedQueueView, type LaggedQueueView } from './lagged-queue.ts';
 
 /** The display state of a database copy. */
 type CopyDisplayState = 'mounted' | 'passive' | 'lagged' | Exclude<DisplayStatus, 'online'>;
@@ -34,6 +35,7 @@ export interface DagDatabasesView {
       readonly statusText: string;
       readonly condition?: CopyCondition | undefined;
       readonly isLagged: boolean;
+      readonly laggedQueue: LaggedQueueView | null;
       /** The activation preference, from 1. Undefined if the server has no copy. */
       readonly preference?: number | undefined;
       /** The copy's place in best copy selection, from 1, while the selected copy is mounting. */
@@ -173,6 +175,7 @@ export function dagDatabasesView(
         statusText,
         condition,
         isLagged: lag > 0,
+        laggedQueue: laggedQueueView({ plan, world }, part, at),
         preference,
         rank,
       };
