@@ -227,9 +227,9 @@ test('a missing copy does not hide that the cluster needs both votes', () => {
 test('the ending of a datacentre switchover does not claim that the second site has no vote to spare', () => {
   const { risks } = diagnose(
     'dag-two-sites',
-    '0s cut link; 0s power-off MBX1; 0s power-off MBX2; 0s fail share; 10m force-quorum MBX3 MBX4',
+    'cut link\npower-off MBX1\npower-off MBX2\nfail share; force-quorum MBX3 MBX4',
   );
-  expect(risks.map(({ id }) => id)).not.toContain('next-failure');
+  expect(idsOf(risks)).toEqual(['outside MBX1 MBX2']);
 });
 
 test('a backup is not the only hope while an old database file has the deleted mailbox', () => {
