@@ -75,7 +75,8 @@ test('A concept figure prints its static state, and keeps the reader’s on scre
   const verdicts = figure.locator('.frame-verdicts');
   const action = page.locator('.do[data-do*="4h"]:not([data-do*="24h"])');
   await expect(action).not.toHaveAttribute('href');
-  await action.scrollIntoViewIfNeeded();
+  // Hydration replaces the element, so the scroll must not wait for it to be stable.
+  await action.evaluate((element) => element.scrollIntoView({ block: 'center' }));
   await expect(action).toHaveRole('button');
   await action.click();
   await expect(verdicts).not.toHaveText(staticText ?? '');
