@@ -4,7 +4,7 @@ import type { PreparedSearchIndex, PreparedSection } from './prepare.ts';
 import { limitResultsPerProduct } from './product-sections.ts';
 import { inflectionsOf, isStopWord, parseQuery, type Query, type Term } from './query.ts';
 import { rankSections, type Match } from './ranking.ts';
-import { correctSpelling, joinSplitWords, spellingOnSite } from './spelling.ts';
+import { correctSpelling, isJoinedPair, joinSplitWords, spellingOnSite } from './spelling.ts';
 import { normalizedWordsOf, tokenize } from './tokenize.ts';
 
 export interface SearchResult {
@@ -71,7 +71,10 @@ function searchWithCorrection(
   limit: number,
 ): SearchResponse {
   const response = runQuery(searchIndex, text, mention, limit);
-  if (response.count > 0 && !response.isPartial) return response;
+  const hasJoinedPair = normalizedWordsOf(text).some((word) =>
+    isJoinedPair(searchIndex.dictionary, word),
+  );
+  if (response.count > 0 && !response.isPartial && !hasJoinedPair) return response;
   const correctedQuery = correctTypos(searchIndex, joinSplitWords(searchIndex.dictionary, text));
   if (correctedQuery === text) return response;
   const corrected = runQuery(searchIndex, correctedQuery, mention, limit);

@@ -27,16 +27,20 @@ export function buildDictionary(words: readonly string[], headings: readonly str
   return { vocabulary: [...new Set(words)].sort(), headingWords: [...headingWords], wordPairs };
 }
 
+/**
+ * True for two words that are typed as one, even if that also starts a longer word, as "fileshare"
+ * does. A short pair such as "for a" is more likely an unfinished word.
+ */
+export const isJoinedPair = ({ vocabulary, wordPairs }: Dictionary, word: string): boolean =>
+  word.length >= MIN_PAIR_LENGTH && wordPairs.has(word) && !vocabulary.includes(word);
+
 /** Returns the word or pair of words that an unknown word probably means, or else the word itself. */
-export function correctSpelling(
-  { vocabulary, headingWords, wordPairs }: Dictionary,
-  word: string,
-): string {
+export function correctSpelling(dictionary: Dictionary, word: string): string {
+  const { vocabulary, headingWords, wordPairs } = dictionary;
   // Words with digits are not corrected, because a similar number is a different event ID.
-  if (word.length < 4 || /\d/.test(word) || vocabulary.includes(word)) return word;
-  // "fileshare" starts -FileShareWitness, but a short pair such as "for a" may be an unfinished word.
-  if (vocabulary.some((known) => known.startsWith(word)))
-    return (word.length >= MIN_PAIR_LENGTH && wordPairs.get(word)) || word;
+  if (word.length < 4 || /\d/.test(word)) return word;
+  if (vocabulary.some((known) => known.startsWith(word)) && !isJoinedPair(dictionary, word))
+    return word;
   // Typos in the first letter are rare, so require it to match.
   const isCandidate = (known: string): boolean => known.length > 3 && known[0] === word[0];
   return (
