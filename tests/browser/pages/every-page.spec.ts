@@ -54,7 +54,7 @@ for (const path of samplePagePaths) {
     await page.emulateMedia({ forcedColors: 'active' });
     await page.goto(path);
     await expectAccessible(page);
-    const link = page.locator('main a').first();
+    const link = page.locator('main a, .site-footer a').first();
     const text = page.locator('main p').first();
     const colourOf = (element: Element): string => getComputedStyle(element).color;
     expect(await link.evaluate(colourOf)).not.toBe(await text.evaluate(colourOf));
