@@ -2,6 +2,7 @@
 import { actionOfRun, cue, instantOfCue } from '../../support/cues.ts';
 import { downtimeShownIn } from '../../support/durations.ts';
 import { fixture } from '../../support/fixtures.ts';
+import { openSheetIfPinned } from '../../support/pinned.ts';
 import { openPlayerWithClockPaused, PlayerDriver } from '../../support/player.ts';
 import {
   markedTextOf,
@@ -111,6 +112,7 @@ test('A failure waits for the reader’s repair, with the outage that the text s
 
   await test.step('the full narration also ends with the repair', async () => {
     await action.press('Enter');
+    await openSheetIfPinned(player.root);
     await player.explainEachStep();
     await player.expectState({ service: 'down' });
     await player.slider.press('End');
