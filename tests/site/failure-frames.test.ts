@@ -29,6 +29,8 @@ const state = (run: string, cue: object) =>
   marker({ ...cueOfTag(scenario, `<Show run="${run}" />`), figure: 'first', ...cue });
 const action = (run: string, diagram = '', figure = 'first') =>
   `<p><a ${state(run, { kind: 'action', diagram, figure })}>Fail</a></p>`;
+const shown = (attributes: string) =>
+  `<p ${marker({ ...cueOfTag(scenario, `<Show run="${POWER}" at="end" ${attributes} />`), figure: 'first' })}></p>`;
 const quiz = (run: string) => `<div class="predict" ${state(run, { kind: 'quiz' })}></div>`;
 const scene = (id: string, text: string, className = '') =>
   `<div class="scene ${className}"><div class="scene-figure"><figure class="simulation-figure" id="${id}"><section data-simulation="${id}" data-withheld="queues"></section></figure></div><div class="scene-text">${text}</div></div>`;
@@ -63,6 +65,8 @@ test.each([
     [HEADING, action(POWER, 'none'), HEADING, action(POWER)],
     [],
   ],
+  ['the run of a <Show>', [HEADING, shown('')], [POWER]],
+  ['no run of a <Show> that the author leaves out', [HEADING, shown('diagram="none"')], []],
 ])('frames show %s', (_, blocks, runs) => {
   expect(addFrames(scene('first', blocks.join(''))).runs).toEqual(runs);
 });

@@ -47,6 +47,8 @@ const showCues: CueReader = ({ headline, focus, play, reveal, hide, ...values },
     kind: 'marker',
     state: { ...stateOf(resolveMoment(plan, values)), ...(play && { autoplay: true }) },
     headline,
+    // With "inline", the tag draws its own diagram.
+    ...(values['diagram'] === 'none' && { diagram: 'none' }),
     focus: focusOf(focus, [plan]),
     reveals: layersIn(reveal),
     hides: layersIn(hide),
