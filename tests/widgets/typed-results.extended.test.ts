@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { getById } from '#helpers';
 import { loadBuiltInScenario } from '#authoring';
 import { availabilityStatsOf } from '#availability';
-import { HOUR, MINUTE, planOf, runTry } from '#model';
-import { outcomeOf } from '#presentation';
+import { actionsOfScriptedRun, HOUR, MINUTE, planOf, runTry } from '#model';
+import { narrateRun, outcomeOf } from '#presentation';
 import { simulateThresholds } from '#widgets/failover-steps/index.ts';
 import { SWEEPS, type Sweep } from '#widgets/replication-limits/index.ts';
 import { simulateOneChange } from '#widgets/replication-loss/index.ts';
@@ -47,13 +47,25 @@ test('part 2: a draft reaches the passive database in 15 seconds', () => {
   expect((Math.max(...times) - Math.min(...times)) / 1_000).toBeCloseTo(15, 0);
 });
 
-test('part 3: a threshold of 6 costs 5 seconds, and a false alarm a minute without a spare', () => {
-  const results = simulateThresholds(loadBuiltInScenario('scc-two-nodes'));
-  const [power = NaN, hang = NaN, powerByDefault = NaN] = results
+test('part 3: a threshold of 6 costs 5 seconds', () => {
+  const [power = NaN, powerByDefault = NaN] = simulateThresholds(
+    loadBuiltInScenario('scc-two-nodes'),
+  )
     .filter(({ threshold }) => threshold === 2 || threshold === 6)
-    .flatMap(({ silences }) => silences.map(({ verdict }) => numberIn(verdict)));
+    .map(({ silences }) => numberIn(silences[0].verdict));
   expect(powerByDefault - power).toBe(5);
-  expect(hang / 60).toBeCloseTo(1, 0);
+});
+
+test('part 3: after a false alarm, NODE2 leaves the cluster for about a minute', () => {
+  const scenario = loadBuiltInScenario('scc-two-nodes');
+  const parameters = { ...scenario.parameters, missedHeartbeatsUntilNodeDown: 2 };
+  const plan = planOf({ ...scenario, parameters });
+  const actions = actionsOfScriptedRun(plan, { do: ['0s hang NODE1', '5s wake NODE1'] });
+  const { occurrences } = narrateRun({ plan, actions }).execution;
+  const left = occurrences.findLast(({ kind }) => kind === 'cluster-service-stopped');
+  const joined = occurrences.findLast(({ kind }) => kind === 'node-joined');
+  expect(left?.subject).toBe('NODE2');
+  expect(((joined?.at ?? NaN) - (left?.at ?? NaN)) / MINUTE).toBeCloseTo(1, 0);
 });
 
 test('part 5: the slow link leaves 180 logs at noon, and two hours of work at 17:00', () => {
