@@ -57,6 +57,7 @@ test('A quiz gives its verdict at once, and its run can be paused and skipped @p
   await player.expectState({ service: 'down' });
   await expect(page.locator('.quiz-result')).toBeInViewport({ ratio: 1 });
   await expectUncovered(page.locator('.quiz-verdict'));
+  await expectUncovered(page.locator('.predict > p'));
 
   await player.button('Pause').press('Enter');
   await page.clock.resume();
@@ -65,6 +66,24 @@ test('A quiz gives its verdict at once, and its run can be paused and skipped @p
   await expectAccessible(page, '.scene');
   await player.button('Skip').press('Enter');
   await player.expectState({ service: 'online' });
+});
+
+test('The question of an answered quiz covers all of its answers, or none @phone', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  for (const height of [640, 664, 700, 740]) {
+    await page.setViewportSize({ ...PINNED_PHONE, height });
+    await page.goto('about:blank');
+    await openQuizArticle(page);
+    await scrollToReadingLine(page.locator('.predict'));
+    await page.locator('.guess').first().tap();
+    await expect(page.locator('.quiz-result')).toBeInViewport({ ratio: 1 });
+    const question = await page.locator('.predict > p').boundingBox();
+    const answers = await page.locator('.guesses').boundingBox();
+    const covered = question.y + question.height - answers.y;
+    expect(covered < 0 || covered > answers.height, `${covered} px at ${height} px`).toBe(true);
+  }
 });
 
 test('The tools open the sheet and fold the picture without moving the text @phone', async ({
