@@ -14,7 +14,10 @@ interface FigureFrameProps {
   readonly children: ComponentChildren;
 }
 
-/** The root element of a widget. Its controls are disabled until it has hydrated. */
+/**
+ * The root element of a widget. Its controls are disabled until it has hydrated. It is not a landmark,
+ * because an article can have several widgets of the same name.
+ */
 export function FigureFrame(props: FigureFrameProps): VNode {
   const { id, name, rootRef = null, children } = props;
   const [ready, setReady] = useState(false);
@@ -23,6 +26,7 @@ export function FigureFrame(props: FigureFrameProps): VNode {
   return (
     <section
       ref={rootRef}
+      role="group"
       class={`figure-frame ${props.class ?? ''}`.trim()}
       data-widget={id}
       data-held={props.isPaused || undefined}
