@@ -61,7 +61,7 @@ function CopyNote({ row, copy, frame }: Pick<CopyProps, 'row' | 'copy' | 'frame'
     return <DiskLevel used={used} capacity={capacity} label={label} />;
   }
   if (row.line?.kind === 'kept') return null;
-  if (row.logs[id]?.deletion !== null && !isLagged)
+  if (row.logs[id]?.deletion !== null && (!isLagged || condition === 'purged'))
     return (
       <span class="copy-note" data-tone="failed">
         mailbox deleted

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { MemberView } from '#presentation';
 import { StateIcon } from '../../../controls/StateIcon.tsx';
 
-/** Draws each site's own list of members below the site, with those that it can reach ticked. */
+/** Draws each site's own list of voters below the site, with those that it can reach ticked. */
 export function MemberLists({ lists }: { lists: readonly (readonly MemberView[])[] }): VNode {
   return (
     <div class="member-lists">
@@ -13,7 +13,7 @@ export function MemberLists({ lists }: { lists: readonly (readonly MemberView[])
         return (
           <div key={site} data-term="members" data-tone={hasMajority ? 'online' : 'offline'}>
             <strong>
-              Its members: {reachable} of {listed}
+              Its voters: {reachable} of {listed}
               {hasMajority ? ', a majority' : ' present'}
             </strong>
             {members.map(({ name, state }) => (
