@@ -1,16 +1,15 @@
 import type { VNode } from 'preact';
-import type { VotesView, VoteView, WitnessView } from '#presentation';
+import type { NodeView, VotesView, VoteView, WitnessView } from '#presentation';
 import { memo } from '../../rendering/memo.ts';
 import { Label } from '../parts/Part.tsx';
-import { Vote } from '../parts/quorum/Vote.tsx';
+import { nodeVoteOf, Vote } from '../parts/quorum/Vote.tsx';
 import { Witness } from '../parts/quorum/Witness.tsx';
 
 interface QuorumRowProps {
   readonly votes: VotesView;
   readonly witness: WitnessView | null;
-  /** The IDs of the two nodes. */
-  readonly left: string;
-  readonly right: string;
+  readonly left: NodeView;
+  readonly right: NodeView;
 }
 
 /** Draws each node's vote below it, the witness between them, and the total. */
@@ -19,9 +18,9 @@ export const QuorumRow = memo((props: QuorumRowProps): VNode => {
   const { voters, counted, total, needed, tone, isForced } = votes;
   const voteOf = (id: string): VoteView['state'] | undefined =>
     voters.find((voter) => voter.id === id)?.state;
-  const nodeVote = (id: string): VNode => (
-    <span class="node-vote" data-holds-witness={witness?.lockingNode === id}>
-      <Vote state={voteOf(id)} />
+  const nodeVote = (node: NodeView): VNode => (
+    <span class="node-vote" data-holds-witness={witness?.lockingNode === node.id}>
+      <Vote state={nodeVoteOf(voteOf(node.id), node)} />
     </span>
   );
   return (

@@ -148,7 +148,12 @@ export function ReplicationLayout({ copy, ...props }: ReplicationLayoutProps): V
       <PowerFeeds frame={frame} servers={servers} />
       {backup?.job && <Backup backup={backup} />}
       {votes && !isSmall && (
-        <QuorumRow votes={votes} witness={witness} left={sides[0].node} right={sides[1].node} />
+        <QuorumRow
+          votes={votes}
+          witness={witness}
+          left={getById(nodes, sides[0].node)}
+          right={getById(nodes, sides[1].node)}
+        />
       )}
       {dataLoss && !isLive && <DataLoss {...dataLoss} />}
       {!isSmall && <LogLegend isClustered={design === 'cluster'} />}

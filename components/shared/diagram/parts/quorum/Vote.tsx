@@ -11,6 +11,12 @@ const VOTE_LABELS: Readonly<Record<VoteState, string>> = {
   missing: '✕ 1 vote',
 };
 
+/** The cluster counts a failed node until it declares the node down, but a tick would suggest that the node is healthy. */
+export const nodeVoteOf = (
+  state: VoteView['state'] | undefined,
+  { hasPower }: { readonly hasPower: boolean },
+): VoteState | undefined => (state === 'counted' && !hasPower ? 'uncertain' : state);
+
 /** Draws a voter's vote, filled while it counts towards quorum. */
 export function Vote({ state }: { readonly state: VoteState | undefined }): VNode {
   return (
