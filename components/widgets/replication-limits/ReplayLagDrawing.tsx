@@ -61,7 +61,7 @@ function HeldBackLogs({ count, hours }: { count: number; hours: number }): VNode
       <path class="line-shape idle-wire" d={`M${left + 1} ${top - 2}v-6H${frame.x}`} />
       <rect class="magnified-logs" rx="4" {...frame} />
       <text class="route-note" x={frame.x + frame.width / 2} y={frame.y + 13}>
-        The same logs, magnified
+        {`The newest ${count} logs always wait`}
       </text>
       {indexesBelow(count).map((log) => {
         const x = frame.x + 4 + (Math.floor(log / rows) + 0.5) * pitch;

@@ -71,6 +71,8 @@ function Network({ picture, hasTraffic }: PictureProps): VNode {
 function Link({ picture, hasTraffic }: PictureProps): VNode {
   const { nodes, link, isLinked, partition, missed } = picture;
   const [forward, back] = nodes.map(({ messages }) => messages);
+  // Only a primary and a standby that it can reach replicate.
+  const isIdle = link === 'replication' && !(forward ?? back);
   const traffic =
     link === 'replication' ? (
       <Requests segmentClass="replicated" direction={forward ? 'right' : 'left'} />
@@ -82,9 +84,9 @@ function Link({ picture, hasTraffic }: PictureProps): VNode {
       <span
         class="heartbeat-link"
         data-tone={isLinked ? 'online' : 'failed'}
-        data-flowing={isLinked && !nodes.some(({ isDown }) => isDown)}
+        data-flowing={isLinked && !isIdle && !nodes.some(({ isDown }) => isDown)}
       >
-        <span>{LINK_LABELS[link]}</span>{' '}
+        <span>{isIdle ? 'No replication' : LINK_LABELS[link]}</span>{' '}
         <span class="heartbeat-wire" data-cut={(!isLinked && !partition) || undefined}>
           {hasTraffic && (forward ?? back) && traffic}
         </span>

@@ -220,7 +220,7 @@ function describeDynamicVoters({ cluster, assignment }: QuorumState): string {
   const count = assignment.servers.length;
   if (isTwoNodesWithLostWitness(cluster, assignment)) return LOST_WITNESS_NOTE;
   const hasLeft = count < cluster.servers.length;
-  const departedNodesNote = hasLeft ? ' Nodes that have left the cluster do not vote.' : '';
+  const departedNodesNote = hasLeft ? ' The other nodes’ votes have been removed.' : '';
   if (count % 2 === 0)
     return assignment.witness
       ? describeOneVoteEach(cluster, count, 'witness') + departedNodesNote

@@ -105,7 +105,7 @@ export function quorumSubheading(quorumState: QuorumState): string {
   if (quorumState.cluster.overruledSite !== null)
     return (
       reconfigurationOf(quorumState)?.reconnected ??
-      'The other nodes rejoin and lose the data that they wrote while they were disconnected.'
+      'The other nodes rejoin, but the data that they wrote is not merged. In this example, it is discarded.'
     );
   const partitions = evaluatedPartitionsOf(quorumState);
   const withQuorum = partitions.find(({ verdict }) => verdict === 'quorate');
@@ -120,9 +120,10 @@ export function quorumSubheading(quorumState: QuorumState): string {
     : `${votes} available, ${needed} needed`;
 }
 
-/** Returns the reason, if any, why the tallies do not count one current vote for each node. */
+/** Returns the reason, if any, why the tallies do not need a majority of one current vote for each node. */
 export function tallyNoteOf(quorumState: QuorumState): string {
-  const isVoteRemoved = evaluatedPartitionsOf(quorumState)[0]?.isVoteRemoved;
+  const { isVoteRemoved, isTwoNodeMode } = evaluatedPartitionsOf(quorumState)[0] ?? {};
+  if (isTwoNodeMode) return 'With the two_node option, one vote is enough';
   if (isBeforeRecalculation(quorumState))
     return isVoteRemoved ? 'Before recalculation; one node had no vote' : 'Before recalculation';
   return isVoteRemoved ? 'One node has no vote (dynamic quorum)' : '';

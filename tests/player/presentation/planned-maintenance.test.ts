@@ -45,7 +45,7 @@ test('the run summary says whether a group failed over, failed back or stayed on
   const failOver = '0s fail-over SQL2.sql';
   expect(describeResultBriefly(runWith(failOver))).toMatch(/; fails over to SQL2$/);
   expect(describeResultBriefly(runWith(failOver, '5m fail-over SQL1.sql'))).toMatch(
-    /; fails over, then fails back to SQL1$/,
+    /; fails over, then returns to SQL1$/,
   );
   expect(describeResultBriefly(runWith('0s restart SQL2'))).toMatch(/; SQL1 stays primary$/);
 });

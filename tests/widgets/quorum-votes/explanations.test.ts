@@ -159,7 +159,7 @@ test.each<[SiteLocation | null, QuorumAction[]]>([
   const split = replayActionsOnDesign({ actions }, design);
   expect(quorumSubheading(split)).toContain('changes will be lost');
   const reconnected = applyQuorumAction(split, { kind: 'link', isCut: false });
-  expect(quorumSubheading(reconnected)).toContain('lose the data that they wrote');
+  expect(quorumSubheading(reconnected)).toContain('is not merged');
 });
 
 test('the vote count is uncertain if the failed node might have been the one without a vote', () => {

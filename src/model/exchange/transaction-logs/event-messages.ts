@@ -63,7 +63,7 @@ export const transactionLogEventMessages = {
           `the free space on ${diskName(plan, values.disk)} to ${describeSize(values.bytes)}`,
         )),
     headline: fault(
-      `${diskNameWithPurpose(plan, values.disk)} ${values.bytes === 0 ? 'fills up' : `has only ${describeSize(values.bytes)} left`}`,
+      `${diskNameWithPurpose(plan, values.disk)} ${values.bytes === 0 ? 'fills up' : `has ${describeSize(values.bytes)} free`}`,
     ),
     why: 'There is no immediate effect. Exchange continues to write logs until the disk is full.',
   })),

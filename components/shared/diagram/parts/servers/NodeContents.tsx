@@ -32,7 +32,11 @@ export function NodeContents({ node, offset, isNarrow, ...options }: NodeContent
               : conditions
           }
         />
-        <span class="node-note">Checking whether it can take over</span>
+        <span class="node-note">
+          {conditions[0]?.state === 'pending'
+            ? 'Waiting for heartbeats'
+            : 'Checking whether it can take over'}
+        </span>
       </>
     ) : (
       <span class="node-note" data-slot={node.isStandby || undefined}>
