@@ -3,6 +3,7 @@ import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import { figures, setSavedRun } from '../article-store.ts';
 import { stageFigureOf } from '../figure-elements.ts';
 import { sceneOfFigure, scenes } from '../scenes.ts';
+import { muteAnnouncer } from './mute-announcer.ts';
 import {
   controllerOf,
   cueToMark,
@@ -37,10 +38,8 @@ export function renderStage(state: ArticleState, previous: ArticleState): void {
   displayFigures(state);
   const cue = cueToShow(state);
   // While a figure follows the text, its announcements would only repeat that text.
-  for (const id of [state.onStage, ...readerFiguresOf(state)]) {
-    const announcer = stageFigureOf(id)?.querySelector('[role="status"]');
-    if (announcer) announcer.ariaLive = cue?.figure === id ? 'off' : 'polite';
-  }
+  for (const id of [state.onStage, ...readerFiguresOf(state)])
+    muteAnnouncer(stageFigureOf(id), cue?.figure === id);
   if (!cue || isSameCue(cue, cueToShow(previous))) return;
   const transition = prefersReducedMotion() ? 'cut' : transitionBetween(cueToMark(previous), cue);
   figures.get(cue.figure)?.show(cue.state, transition);

@@ -49,6 +49,21 @@ test('The quorum diagram shows each named state in any order, without changing i
   const focusAndUrl = await page.evaluate(() => [document.activeElement?.tagName, location.href]);
   expect(focusAndUrl).toEqual(['BODY', url]);
 
+  await test.step('a press has a screen reader read the announcer afresh', async () => {
+    const action = page.getByRole('button', { name: 'split four members' });
+    await scrollToReadingLine(action);
+    const announcer = widget.locator('[role="status"]');
+    await expect(announcer).toHaveAttribute('aria-live', 'off');
+    await announcer.evaluate((element) =>
+      new MutationObserver(() => (element.dataset.refreshed = 'true')).observe(element, {
+        attributeFilter: ['aria-hidden'],
+      }),
+    );
+    await action.press('Enter');
+    await expect(widget.getByRole('status')).toHaveAttribute('data-refreshed', 'true');
+    await expect(announcer).toHaveAttribute('aria-live', 'polite');
+  });
+
   await test.step('the main button repairs the failure of an inline action', async () => {
     await page.getByRole('button', { name: 'fail the witness' }).press('Enter');
     await widget.locator('[data-repairs]').press('Enter');
