@@ -79,9 +79,10 @@ test('The question of an answered quiz covers all of its answers, or none @phone
     await scrollToReadingLine(page.locator('.predict'));
     await page.locator('.guess').first().tap();
     await expect(page.locator('.quiz-result')).toBeInViewport({ ratio: 1 });
-    const question = await page.locator('.predict > p').boundingBox();
-    const answers = await page.locator('.guesses').boundingBox();
-    const covered = question.y + question.height - answers.y;
+    const boxOf = (selector: string) =>
+      page.locator(selector).evaluate((element) => element.getBoundingClientRect());
+    const answers = await boxOf('.guesses');
+    const covered = (await boxOf('.predict > p')).bottom - answers.top;
     expect(covered < 0 || covered > answers.height, `${covered} px at ${height} px`).toBe(true);
   }
 });

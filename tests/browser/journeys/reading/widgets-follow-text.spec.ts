@@ -55,7 +55,7 @@ test('The quorum diagram shows each named state in any order, without changing i
     const announcer = widget.locator('[role="status"]');
     await expect(announcer).toHaveAttribute('aria-live', 'off');
     await announcer.evaluate((element) =>
-      new MutationObserver(() => (element.dataset.refreshed = 'true')).observe(element, {
+      new MutationObserver(() => (element.dataset['refreshed'] = 'true')).observe(element, {
         attributeFilter: ['aria-hidden'],
       }),
     );
