@@ -120,7 +120,7 @@ export function quorumSubheading(quorumState: QuorumState): string {
     : `${votes} available, ${needed} needed`;
 }
 
-/** Returns the reason, if any, why the tallies do not need a majority of one current vote for each node. */
+/** Returns a note for tallies that depart from the usual rule: one vote for each node, and a majority wins. */
 export function tallyNoteOf(quorumState: QuorumState): string {
   const { isVoteRemoved, isTwoNodeMode } = evaluatedPartitionsOf(quorumState)[0] ?? {};
   if (isTwoNodeMode) return 'With the two_node option, one vote is enough';

@@ -11,7 +11,7 @@ const VOTE_LABELS: Readonly<Record<VoteState, string>> = {
   missing: '✕ 1 vote',
 };
 
-/** The cluster counts a failed node until it declares the node down, but a tick would suggest that the node is healthy. */
+/** Returns the vote to draw for a node. A node without power counts until it is declared down, but gets no tick. */
 export const nodeVoteOf = (
   state: VoteView['state'] | undefined,
   { hasPower }: { readonly hasPower: boolean },
