@@ -11,7 +11,7 @@ import { rolldown } from 'rolldown';
 const COMPARISONS = ['page-load', 'scrolling', 'embed'];
 const BENCHMARKS = ['model', 'endings', 'playground', 'log-analyzer', ...COMPARISONS, 'drag'];
 /** The release that the comparisons use by default. */
-const DEFAULT_BASELINE = '256ae41e2';
+const DEFAULT_BASELINE = 'a34206dd6';
 const DEFAULT_ARTICLES = ['single-copy-clusters', 'local-continuous-replication'];
 const USAGE = `Usage: npm run bench -- [NAME]… [--against COMMIT|FOLDER] [--article SLUG]… [--rounds N] [--no-build]
 Names: ${BENCHMARKS.join(', ')}`;
