@@ -92,17 +92,23 @@ test('the return to the main site links to the command that enables SCR with a r
 
 test.each<[string, string, RegExp[]]>([
   [
-    'Redis is saved and copied before its data is replaced, and the Sentinels start last',
+    'Redis is copied before it is saved, checked with both settings before its data is replaced, and the Sentinels start last',
     START_REDIS,
     [
+      /cp -a.*date/,
       /redis-cli save/,
-      /cp -a/,
-      /repl-offset/,
+      /--appendonly no.*--appendonly yes/,
       /mv .*appendonly|appendonly.*mv /,
       /dbsize/,
       /master_link_status/,
       /ckquorum/,
+      /automatic start.*persistence/,
     ],
+  ],
+  [
+    'Patroni is held back until its last primary has become the leader',
+    START_UP,
+    [/Patroni/, /etcd/, /primary.*Leader/, /Get-ClusterNode/],
   ],
   [
     'a repaired node is isolated, stopped and reconnected before it starts with quorum prevented',
@@ -115,9 +121,9 @@ test.each<[string, string, RegExp[]]>([
     [/Stop-DatabaseAvailabilityGroup.*net stop clussvc/, /recovery database/],
   ],
   [
-    'a DAG’s switchback saves the files of a site that may have mounted a database',
+    'a DAG’s switchback saves the files of a site that may have mounted a database, and then restores the link',
     `${DAG}#switch-back-to-the-first-site`,
-    [/copy.*files.*mounted/i, /Start-DatabaseAvailabilityGroup/],
+    [/copy.*files.*logs.*mounted/i, /link/, /Start-DatabaseAvailabilityGroup/],
   ],
   [
     'an SCR activation keeps the old database from mounting, and ends with a backup and a target',
