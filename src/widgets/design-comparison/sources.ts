@@ -96,7 +96,7 @@ export const RESULT_NOTES = {
     sources: ['movesForDatabase', 'partlyOnline', 'handoff'],
   },
   'ccr-two-sites': {
-    text: 'Without an SCR target at another site, CCR survives the loss of a site only if its two nodes are at different sites. The surviving node takes over automatically if it can still reach the file share witness. Otherwise, an administrator must confirm that the other node is off, because a failed link looks the same, and then force quorum. Microsoft supports placing the nodes at different sites, but recommends SCR for site resilience.',
+    text: 'Without an SCR target at another site, CCR survives the loss of a site only if its two nodes are at different sites. The surviving node takes over automatically if it can still reach the file share witness. Otherwise, an administrator must confirm that the other node is off, because a failed link looks the same, keep it from restarting, and then force quorum. Microsoft supports placing the nodes at different sites, but recommends SCR for site resilience.',
     sources: ['ccr', 'twoSites'],
   },
   'purge-follows': {

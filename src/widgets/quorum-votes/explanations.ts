@@ -44,14 +44,14 @@ function explainForcedQuorum(quorumState: QuorumState, forced: EvaluatedPartitio
     ({ servers }) => servers.length > 0 && !servers.some(({ id }) => id === firstNode?.id),
   );
   if (others.length === 0)
-    return `Forcing quorum did not cause split-brain, because no other node is running.${QUORUM_PRODUCTS[quorumState.design.product].hasFencing ? ' Keep the other nodes powered off.' : ''}`;
+    return 'Forcing quorum did not cause split-brain, because no other node is running. Keep the other nodes powered off.';
   if (others.some(({ verdict }) => verdict === 'quorate'))
     return 'Forcing quorum caused split-brain. Two groups of nodes are now accepting writes independently.';
   if (QUORUM_PRODUCTS[quorumState.design.product].hasFencing)
     return 'Forced quorum is unsafe while an unreachable node is powered on, because that node might still use shared storage. Power off every unreachable node first.';
   return others.some(({ verdict }) => verdict !== 'no-quorum')
     ? 'Forcing quorum might cause split-brain, because the unreachable nodes may still be accepting writes.'
-    : 'Forcing quorum did not cause split-brain, because the unreachable nodes had stopped accepting writes. In a real outage, confirm that the unreachable nodes are stopped before you force quorum. The cluster cannot check this for you.';
+    : 'Forcing quorum did not cause split-brain, because the unreachable nodes had stopped accepting writes. In a real outage, confirm that the unreachable nodes are stopped and cannot restart before you force quorum. The cluster cannot check this for you.';
 }
 
 function explainUndocumentedCase(
@@ -118,7 +118,7 @@ function explainOutdatedConfiguration(
   const current = cluster.servers
     .map(({ id }) => id)
     .filter((id) => !assignment.outdated.includes(id));
-  return `The cluster configuration on ${describeList(partition.servers.map(({ id }) => id))} is outdated. A file share witness records the configuration’s latest version but holds no copy, so the cluster cannot form. Bring back ${describeList(current)}, or confirm that the missing nodes are off and force quorum.`;
+  return `The cluster configuration on ${describeList(partition.servers.map(({ id }) => id))} is outdated. A file share witness records the configuration’s latest version but holds no copy, so the cluster cannot form. Bring back ${describeList(current)}, or confirm that the missing nodes are off and cannot restart, and force quorum.`;
 }
 
 /** Explains why nodes in a site without power cannot be fenced. Returns null in any other case. */

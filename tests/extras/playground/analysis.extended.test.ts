@@ -71,7 +71,7 @@ test.each([
   ['files-4-1-none', 'site site-1', 'start NODE1 and NODE2'],
 ])('in %s, the row “%s” advises a repair before a forced recovery', (code, key, repair) => {
   expect(descriptionsOf(code).get(key)).toContain(
-    `To restore service, ${repair}. If you cannot, confirm that the missing nodes are off, and then force`,
+    `To restore service, ${repair}. If you cannot, confirm that the missing nodes are off and cannot restart, and then force`,
   );
 });
 

@@ -217,7 +217,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     meaning:
       'The running nodes may have an outdated cluster configuration, because they were offline or disconnected when it last changed.',
     nextStep:
-      'Start all nodes and check that they can reach each other. Force quorum only if the missing nodes have failed permanently and you have confirmed that they are off. Forcing quorum can discard recent changes to the cluster configuration.',
+      'Start all nodes and check that they can reach each other. Force quorum only if the missing nodes have failed permanently and you have confirmed that they are off and cannot restart. Forcing quorum can discard recent changes to the cluster configuration.',
     source: CLUSTER_EVENTS,
   },
   'host-process-ended': {

@@ -27,7 +27,7 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     meaning:
       'If both rows describe the same moment, this is split-brain: each server accepts changes that the other does not get. If a switchover or failover took place between the two rows, only the later row still applies.',
     nextStep:
-      'Run `Get-MailboxDatabaseCopyStatus` again on both servers. If both still report Mounted, do not reconnect the sites or reseed until you know which copy users have been writing to, have stopped the DAG members in the other site, and have saved that site’s files.',
+      'Run `Get-MailboxDatabaseCopyStatus` again on both servers. If both still report Mounted, do not reconnect the sites or reseed until you know which copy users have been writing to, have stopped the DAG members in the other site, and have saved that site’s database files and logs.',
     source: DAC_MODE,
     symptom: 'mounted-twice',
   },

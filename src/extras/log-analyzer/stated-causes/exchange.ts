@@ -233,7 +233,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'A database copy is inconsistent with the active copy',
     meaning: 'The passive copy is corrupt or has diverged from the active copy.',
     nextStep:
-      'Save the files of the affected copy before you reseed it. They may contain mail that was lost in a failover, and reseeding overwrites them. Confirm that another copy is active and healthy. Then suspend and reseed the affected copy.',
+      'Save the affected copy’s database file and logs before you reseed it. They may contain mail that was lost in a failover, and reseeding overwrites them. Confirm that another copy is active and healthy. Then suspend and reseed the affected copy.',
     source: RESEED_COPY,
     symptom: 'copy-failed-after-failover',
   },
@@ -246,7 +246,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     meaning:
       'Exchange could not replay a log into the passive copy or resynchronise it with the active copy, so the copy no longer protects the database.',
     nextStep:
-      'Confirm that the active copy is mounted and healthy. If a failover lost mail, save the affected copy’s files, because reseeding overwrites them. Then suspend and reseed that copy.',
+      'Confirm that the active copy is mounted and healthy. If a failover lost mail, save the affected copy’s database file and logs, because reseeding overwrites them. Then suspend and reseed that copy.',
     procedures: RESEED_PROCEDURES,
     source: RESEED_COPY,
     symptom: 'passive-copy-failed',

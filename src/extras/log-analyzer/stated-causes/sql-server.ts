@@ -179,7 +179,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     meaning:
       'A damaged page (error 824) usually indicates a storage fault. Errors 9003 and 9004 mean that the transaction log may be damaged or may not match the data file.',
     nextStep:
-      'Check the System log for disk errors, and confirm that you have a good backup. For error 824, run `DBCC CHECKDB` without a repair option, because a repair can cause data loss. If a transaction log error prevents the database from starting, copy the database files to a safe place, and then restore a backup.',
+      'Check the System log for disk errors, and confirm that you have a good backup. For error 824, run `DBCC CHECKDB` without a repair option, because a repair can cause data loss. If a transaction log error prevents the database from starting, copy the data and log files to a safe place, and then restore a backup.',
     source: sqlErrorPage(824),
   },
   'file-access': {

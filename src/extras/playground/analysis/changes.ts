@@ -45,7 +45,7 @@ const describeVoteRemoval = (nodes: readonly ClusterNode[]): string =>
 const THIRD_SITE_COST =
   'The first and second sites each need their own network connection to the third site.';
 const FORCED_QUORUM_COST =
-  'If the first site fails, you must confirm that its nodes are off, and then force quorum in the second site.';
+  'If the first site fails, you must confirm that its nodes are off and cannot restart, and then force quorum in the second site.';
 const VOTE_REMOVAL_COST = `To remove a node’s vote, set its NodeWeight property to 0. ${FORCED_QUORUM_COST}`;
 
 /** Keeps the votes in the production site ("WSFC quorum modes and voting configuration"). */

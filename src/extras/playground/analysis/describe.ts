@@ -115,7 +115,7 @@ function describeRecovery(recovery: ManualRecovery, procedure: ProcedureId): str
     describeLoss(recovery) || recovery.atRisk ? '' : ' In the simulation, this loses no data.';
   const precaution =
     forcesQuorum || failover === 'forced'
-      ? 'confirm that the missing nodes are off, and then '
+      ? 'confirm that the missing nodes are off and cannot restart, and then '
       : '';
   return alternatives.length > 0
     ? `To restore service, ${describeRepairs(alternatives)}. If you cannot, ${precaution}${action}.${reassurance}`
