@@ -173,6 +173,29 @@ test.describe(() => {
     await page.evaluate((data) => frames[0]?.postMessage(data, '*'), connect);
     await expect(frame.locator('body')).toHaveAttribute('data-received');
     await expect(frame.locator('[data-embedded]')).toBeEmpty();
+
+    await test.step('A frame that has left the site gets no scenario, and is not believed', async () => {
+      const state = { service: 'down', owner: 'NODE9', phase: 'rest' };
+      const report = JSON.stringify({ type: 'report', title: 'Other', state, buttons: [] });
+      writeFileSync(
+        join(root, 'dist', 'other.html'),
+        `<script>received = []; onmessage = ({ data }) => received.push(data); parent.postMessage(${report}, '*')</script>`,
+      );
+      await page.goto(site.url);
+      await expect(simulation).toHaveAttribute('ready');
+      await page.locator('iframe[src]').evaluate(async (iframe: HTMLIFrameElement, other) => {
+        const reported = new Promise((resolve) =>
+          addEventListener('message', ({ data }) => data.title === 'Other' && resolve(null)),
+        );
+        const loaded = new Promise((resolve) => iframe.addEventListener('load', resolve));
+        iframe.src = other;
+        await Promise.all([reported, loaded]);
+        iframe.contentWindow?.postMessage('last', '*');
+      }, `${cdn.url}other.html`);
+      const other = page.frame({ url: /other\.html$/ });
+      await expect.poll(() => other?.evaluate('received')).toEqual(['last']);
+      await expect(simulation).toHaveAttribute('owner', 'NODE1');
+    });
     rmSync(root, { recursive: true });
   });
 });

@@ -60,6 +60,21 @@ test('The manual’s example plays a failure and its repair by keyboard, and mov
   });
 });
 
+test('The elements work in a page that requires Trusted Types @desktop', async ({
+  page,
+  baseURL,
+  openHostPage,
+}) => {
+  const policy = `<meta http-equiv="Content-Security-Policy" content="require-trusted-types-for 'script'">`;
+  await openHostPage(page, policy + exampleFor(baseURL));
+  await page.locator('cluster-do').first().click();
+  await expect(simulationIn(page)).toHaveAttribute('owner', 'NODE2');
+  const isSlotted = await simulationIn(page).evaluate(
+    ({ firstElementChild }) => firstElementChild?.assignedSlot instanceof HTMLSlotElement,
+  );
+  expect(isSlotted, 'the fallback link has its place').toBe(true);
+});
+
 test('On a phone, the player fits below a sticky header, and one tap returns to the sentence @phone', async ({
   page,
   baseURL,
