@@ -169,7 +169,9 @@ describe('simulate exit codes', () => {
       'scc-split --set regroupDuraton=3s':
         '--set: there is no parameter "regroupDuraton"; did you mean "regroupDuration"?',
       'scc-split --set SameSubnetThreshold=3':
-        '--set: "SameSubnetThreshold" is a cluster property, not a parameter; set it with an action: --do "TIME set SameSubnetThreshold VALUE"',
+        '--set: there is no parameter "SameSubnetThreshold"; did you mean "missedHeartbeatsUntilNodeDown"?',
+      'scc-split --set AutoFailbackType=allow':
+        '--set: "AutoFailbackType" is a cluster property, not a parameter; set it with an action: --do "TIME set GROUP.AutoFailbackType VALUE"',
       'scc-split --set regroupDuration=3d':
         '--set: regroupDuration cannot be "3d"; use a value from 100ms to 30s',
       'scc-split --set groupFailoverPeriod=90m':

@@ -1,14 +1,13 @@
 import type { Problem } from '#helpers';
 import type { Plan } from '#model';
 import {
-  PARAMETER_NAMES,
   isParameterName,
   PARAMETER_REGISTRY,
   parametersWith,
   type ParameterName,
 } from '#model/parameters';
 import {
-  unknownNameProblems,
+  unknownParameterMessage,
   findParameterConflicts,
   ParameterError,
   parseParameter,
@@ -88,7 +87,9 @@ export const Parameter = {
     const name = of?.value ?? '';
     return [
       ...choiceProblems(tag, plan),
-      ...(of ? unknownNameProblems(of.location, name, 'parameter', PARAMETER_NAMES) : []),
+      ...(of && !isParameterName(name)
+        ? [{ ...of.location, message: unknownParameterMessage(name) }]
+        : []),
       ...(simulation ? problems : []),
       ...changedSimulationProblems(tag, simulations, ({ parameters, profile }) =>
         isParameterName(name) ? parametersWith(parameters, profile)[name] : undefined,

@@ -3,13 +3,12 @@ import { formatSize, parseSize, SizeError } from '../core/wording/size.ts';
 import type { Parameter, Parameters } from '../core/parameters/types.ts';
 import {
   isParameterName,
-  PARAMETER_NAMES,
   parametersWith,
   PARAMETER_REGISTRY,
   type ParameterName,
 } from '../parameter-registry.ts';
 import { parseDurationWithHints } from './duration-hints.ts';
-import { parameterMeantBy } from './parameter-hints.ts';
+import { parameterMeantBy, unknownParameterMessage } from './parameter-hints.ts';
 import { setActionSyntaxFor } from './windows-property-names.ts';
 import {
   invalidKeyProblem,
@@ -17,7 +16,7 @@ import {
   type ScenarioConsistencyCheck,
   type PartialScenarioFile,
 } from './types.ts';
-import { didYouMean, describeValue } from './suggestions.ts';
+import { describeValue } from './suggestions.ts';
 
 /** Thrown when a parameter name or value is invalid. The message explains how to fix it. */
 export class ParameterError extends Error {
@@ -51,11 +50,10 @@ export function parseParameter(
   value: unknown,
 ): { readonly name: ParameterName; readonly value: number } {
   if (!isParameterName(name)) {
-    const suggestion = parameterMeantBy(name);
     const setActionSyntax = setActionSyntaxFor(name);
     throw new ParameterError(
-      setActionSyntax === undefined
-        ? `there is no parameter "${name}"; ${suggestion ? `did you mean "${suggestion}"?` : didYouMean(name, PARAMETER_NAMES)}`
+      setActionSyntax === undefined || parameterMeantBy(name)
+        ? unknownParameterMessage(name)
         : `"${name}" is a cluster property, not a parameter; set it with an action: --do "TIME ${setActionSyntax}"`,
     );
   }

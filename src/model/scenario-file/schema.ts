@@ -31,6 +31,7 @@ export {
   ParameterError,
   parseParameter,
 } from './parameters.ts';
+export { unknownParameterMessage } from './parameter-hints.ts';
 export { readExpectation } from './scripted-run-checks.ts';
 export type { ParameterConflict } from './parameters.ts';
 export {

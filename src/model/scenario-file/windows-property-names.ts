@@ -12,6 +12,25 @@ const PARAMETERS: Readonly<Record<string, ParameterName>> = {
   ArbitrationDelay: 'witnessLockDelay',
 };
 
+/** The products' own names for parameters. Names that differ only in case or underscores need no entry. */
+export const PRODUCT_SETTINGS: Readonly<Record<string, ParameterName>> = {
+  ...PARAMETERS,
+  SameSubnetDelay: 'heartbeatPeriod',
+  SameSubnetThreshold: 'missedHeartbeatsUntilNodeDown',
+  CrossSubnetDelay: 'crossSubnetHeartbeatPeriod',
+  CrossSubnetThreshold: 'crossSubnetMissedHeartbeatsUntilNodeDown',
+  FailoverThreshold: 'groupFailoverThreshold',
+  FailoverPeriod: 'groupFailoverPeriod',
+  LooksAlivePollInterval: 'looksAlivePollPeriod',
+  IsAlivePollInterval: 'isAlivePollPeriod',
+  ShutdownTimeoutInMinutes: 'shutdownAllowance',
+  WitnessRestartInterval: 'witnessRetryPeriod',
+  MailboxDeliveryQueueRetryInterval: 'queueRetryPeriod',
+  MaxDumpsterSizePerStorageGroup: 'dumpsterSize',
+  MaxDumpsterTime: 'dumpsterTime',
+  REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT: 'requiredSynchronizedSecondaries',
+};
+
 function findIgnoringCase<Name extends string>(
   names: readonly Name[],
   given: string,

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { isParameterName, PARAMETER_NAMES, type ParameterName } from '#model/parameters';
+import { isParameterName, type ParameterName } from '#model/parameters';
 import {
   strictMappingSchema,
-  didYouMean,
+  unknownParameterMessage,
   nonEmptyListSchema,
   optional,
   describeValue,
@@ -72,8 +72,7 @@ export const parameterNamesSchema = optionalListSchema(
     nonEmptyTextSchema,
     v.custom<ParameterName>(
       (input) => isParameterName(String(input)),
-      ({ input }) =>
-        `there is no parameter ${describeValue(input)}; ${didYouMean(String(input), PARAMETER_NAMES)}`,
+      ({ input }) => unknownParameterMessage(String(input)),
     ),
   ),
 );
