@@ -86,3 +86,23 @@ test('a file with other data is an error', () => {
   const problems = problemsForFiles({ 'content/exercises/gym.yaml': 'sit-ups: 20\n' });
   expect(problems[0]).toMatch(/gym\.yaml:1:1: unknown key "sit-ups"/);
 });
+
+test('an exercise on a DAG counts lost logs as data loss', () => {
+  const yaml = `title: DB4 is down
+brief: DB4 has not mounted.
+scenario: dag
+hidden: [6m power-off MBX3, 10m fail DB4.MBX1]
+start: 15m
+until: 1h
+checks: [nodes]
+choices:
+  - { id: power, label: Power on MBX3, takes: 1m, do: [0s power-on MBX3] }
+  - { id: force, label: Accept the loss, takes: 1m, do: [0s accept-loss DB4.MBX2] }
+targets: [{ outage: { atMost: 20m } }, { messagesLost: 0 }]
+hint: Compare the copies.
+fault: A disk failed.
+solution: { steps: [force], explanation: It is quick. }
+mistake: { steps: [power], explanation: It is slow. }
+`;
+  expect(problemsFor(yaml)).toEqual([expect.stringMatching(/:14:.*8 logs/)]);
+});

@@ -4,7 +4,7 @@ import { describeDuration } from '#model';
 import {
   clusterStateOf,
   describeDowntime,
-  describeLostMail,
+  describeDataLoss,
   playSteps,
   replayFragmentOf,
   reviewSteps,
@@ -28,7 +28,7 @@ const MEASURES: readonly Measure[] = [
   {
     name: 'Data loss',
     target: 'messagesLost',
-    describe: ({ messagesLost }) => describeLostMail(messagesLost),
+    describe: describeDataLoss,
   },
   { name: 'Protection afterwards', describe: ({ protection }) => protection.summary },
 ];

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { describeDuration, type Instant } from '#model';
 import { findOutages } from '#presentation';
-import { describeLostMail, type Review } from '#widgets/exercise/index.ts';
+import { describeDataLoss, type Review } from '#widgets/exercise/index.ts';
 import { SERVICE_STATUS_LABELS } from '../../shared/controls/service-status-labels.ts';
 import {
   linearScaleOf,
@@ -89,9 +89,9 @@ export function ReviewTimelines({
       <p class="exercise-scale" aria-hidden="true">
         {describeDuration(span)}
       </p>
-      {reviews.map(({ name, run, choices, messagesLost }) => (
+      {reviews.map(({ name, run, choices, lostData }) => (
         <div key={name} class="exercise-timeline">
-          <b>{name}</b> {messagesLost > 0 && <strong>{describeLostMail(messagesLost)}</strong>}
+          <b>{name}</b> {lostData && <strong>{describeDataLoss({ run, lostData })}</strong>}
           <ServiceBar run={run} scale={scale} />
           <Markers positions={choices.map(({ at }) => scale.toPercent(at))} />
           {choices.length === 0 ? (

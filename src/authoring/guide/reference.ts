@@ -73,11 +73,12 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
   'copy-status':
     'The status of the passive copy, as reported by Get-StorageGroupCopyStatus. If the scenario has several passive copies, the status of the first copy in the scenario file is shown.',
   'copy-queue':
-    'The copy queue length: the number of closed logs that have not yet been copied and inspected.',
+    'The copy queue length: the number of closed logs that have not yet been copied and inspected. For a DAG, it is the longest queue of any passive copy.',
   'replay-queue':
-    'The replay queue length: the number of copied logs that have not yet been replayed into the passive copy.',
+    'The replay queue length: the number of copied logs that have not yet been replayed into the passive copy. For a DAG, it is the longest queue of any passive copy.',
   'changes-at-risk': 'The number of messages and other changes that exist only on the active copy.',
-  'logs-lost': 'The number of closed log files that were lost when the passive copy was activated.',
+  'logs-lost':
+    'The number of closed log files that were lost when the passive copy was activated. For a DAG, it is the total for all databases.',
   'mail-sent-again':
     'The number of missing messages that Hub Transport servers redelivered after the passive copy was activated.',
   'mail-lost':
@@ -86,6 +87,10 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
     'The number of mailbox changes, such as saved drafts and new appointments, that were permanently lost when the passive copy was activated.',
   reseed:
     'The type of reseed that the passive copy needs before replication can resume: "none", "incremental" (the copy discards its latest logs) or "full".',
+  'commits-lost':
+    'The number of committed transactions that a forced failover of an availability group lost.',
+  'commits-at-risk':
+    'The number of committed transactions that only one replica has, or that no running replica has.',
 };
 
 /** A scenario that changes a parameter from the default for its profile (Windows version). */

@@ -8,7 +8,12 @@ import {
   type Milliseconds,
   type TimedAction,
 } from '#model';
-import { checkExpectation, downtimeUntil, type NarratedRun } from '#presentation';
+import {
+  checkExpectation,
+  describeUncountedLoss,
+  downtimeUntil,
+  type NarratedRun,
+} from '#presentation';
 import { clusterStateOf, type ChoiceEntry } from './play.ts';
 import { describeWorkInProgress } from './work-in-progress.ts';
 import { describeStateKey } from './targets.ts';
@@ -63,6 +68,8 @@ function explainDowntime(attempt: FinishedAttempt): string[] {
 
 function explainLostMail(attempt: FinishedAttempt): string {
   const { run } = attempt;
+  const otherLoss = describeUncountedLoss(run);
+  if (otherLoss) return `The recovery lost ${otherLoss}.`;
   const period = periodsOf(attempt).find(
     ({ to }) => countMail(run.plan, run.worldAt(to), to).lost > 0,
   );

@@ -4,7 +4,13 @@ export { CHECK_IDS, CHECKS, runCheck } from '../checks.ts';
 export type { CheckId, InspectedCluster, Finding } from '../checks.ts';
 export { clusterStateOf, playSteps, visibleLossOf } from './play.ts';
 export type { CheckEntry, ChoiceEntry, Progress } from './play.ts';
-export { describeDowntime, replayFragmentOf, reviewSteps, workedExampleOf } from './review.ts';
+export {
+  describeDataLoss,
+  describeDowntime,
+  replayFragmentOf,
+  reviewSteps,
+  workedExampleOf,
+} from './review.ts';
 export type { Review } from './review.ts';
-export { describeLostMail, describeTarget } from './targets.ts';
+export { describeTarget } from './targets.ts';
 export type { Attempt, ExerciseDefinition, Target } from './types.ts';

@@ -2,9 +2,6 @@ import { describeCount } from '#helpers';
 import { describeDuration } from '#model';
 import type { Target } from './types.ts';
 
-export const describeLostMail = (count: number): string =>
-  count === 0 ? 'No messages lost' : `${describeCount(count, 'message')} lost`;
-
 /** Converts a key such as `copyStatus` to words. */
 export const describeStateKey = (key: string): string =>
   key.replaceAll(/[A-Z]/g, ' $&').toLowerCase();

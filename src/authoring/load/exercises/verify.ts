@@ -58,7 +58,7 @@ const verifyResults: Verification = (exercise, report) => {
   if (missed)
     report(
       ['solution', 'steps'],
-      `the solution misses the target "${describeTarget(missed)}" (downtime: ${describeDowntime(solution)}, messages lost: ${solution.messagesLost}); change the steps or the target`,
+      `the solution misses the target "${describeTarget(missed)}" (downtime: ${describeDowntime(solution)}, data lost: ${solution.lostData || 'none'}); change the steps or the target`,
     );
   else if (passes([]))
     report(['targets'], 'doing nothing meets every target; add a target or make one stricter');

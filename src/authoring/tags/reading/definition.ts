@@ -1,7 +1,7 @@
 import type { Problem } from '#helpers';
 import type { Plan } from '#model';
-import { unknownNameProblems } from '#model/schema';
-import { PASSIVE_COPY_METRICS, RUN_METRIC_NAMES } from '#presentation';
+import { suggestOneOf, unknownNameProblems } from '#model/schema';
+import { metricAppliesTo, RUN_METRIC_NAMES } from '#presentation';
 import { writtenValueOf, type Tag } from '#widgets/tag.ts';
 import { TIME_HELP } from '#widgets/widget.ts';
 import type { TagDefinition } from '../definition.ts';
@@ -16,10 +16,13 @@ import { readingOf } from './reading.ts';
 
 function metricProblems({ attributes: { of } }: Tag, plan: Plan | null): Problem[] {
   if (!of) return [];
-  const problems = unknownNameProblems(of.location, of.value, 'reading', RUN_METRIC_NAMES);
-  if (!plan || !(of.value in PASSIVE_COPY_METRICS) || plan.storageGroups.length > 0)
-    return problems;
-  const message = `the reading "${of.value}" needs a passive copy, but scenario "${plan.scenario.id}" has none; choose another reading or scenario`;
+  const names = RUN_METRIC_NAMES.filter((name) => !plan || metricAppliesTo(plan, name));
+  const isOfOtherDesign = RUN_METRIC_NAMES.some(
+    (name) => name === of.value && !names.includes(name),
+  );
+  if (!plan || !isOfOtherDesign)
+    return unknownNameProblems(of.location, of.value, 'reading', names);
+  const message = `the reading "${of.value}" does not apply to scenario "${plan.scenario.id}"; ${suggestOneOf(names, 'readings')}`;
   return [{ ...of.location, message }];
 }
 

@@ -86,7 +86,10 @@ const expectationEntries = {
   ],
   owner: [optional(nonEmptyTextSchema), 'The ID or name of the expected owner node, or "none".'],
   outage: [optional(outageSchema), 'The total downtime in the run.'],
-  messagesLost: [optionalCountSchema, 'The total number of messages lost in the run.'],
+  messagesLost: [
+    optionalCountSchema,
+    'The total number of messages lost in the run. An availability group or a DAG does not count messages, so there 0 means that no data is lost, and any other number fails.',
+  ],
   ...passiveCopyExpectationSchemaEntries,
   refused: [
     optional(nonEmptyTextSchema),

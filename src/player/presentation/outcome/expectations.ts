@@ -17,7 +17,8 @@ import {
   type Plan,
   type ScriptedRun,
 } from '#model';
-import { outcomeOf } from './outcome.ts';
+import { NarratedRun } from '../run/narrated-run.ts';
+import { describeUncountedLoss, finalOutcomeOfRun, outcomeOf } from './outcome.ts';
 import { runSnapshotAt } from './run-snapshot.ts';
 import { ownerOf, serviceOf } from '../state/service-state.ts';
 import { ownershipClaimIntervals } from '../timeline/timeline.ts';
@@ -121,8 +122,14 @@ const checkOutage: ExpectationCheck = ({ outage: expected }, { execution, until 
 
 const checkMessagesLost: ExpectationCheck = ({ messagesLost }, { execution, until }) => {
   if (messagesLost === undefined) return [];
-  const found = outcomeOf(execution, until).messagesLost;
+  const run = new NarratedRun(execution, until);
   const expected = describeCount(messagesLost, 'lost message');
+  const otherLoss = describeUncountedLoss(run);
+  if (otherLoss)
+    return [
+      { holds: false, expected, found: `${otherLoss} lost (this design does not count messages)` },
+    ];
+  const found = finalOutcomeOfRun(run).messagesLost;
   return [{ holds: found === messagesLost, expected, found: String(found) }];
 };
 

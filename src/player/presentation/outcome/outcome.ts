@@ -1,11 +1,13 @@
 import {
   countMail,
   endOf,
+  hasMailboxServer,
   type Execution,
   type Instant,
   type MailCount,
   type Milliseconds,
 } from '#model';
+import { describeData } from '../phrases/describe-loss.ts';
 import type { Interval } from '../timeline/timeline.ts';
 import type { PhaseKey } from '../timeline/failover-phases.ts';
 import { NarratedRun } from '../run/narrated-run.ts';
@@ -50,6 +52,10 @@ function dataLostIn(run: NarratedRun, { lost, outages }: RunCost): Outcome['data
     sinceBackup === 'unknown' ? (outages.at(-1)?.from ?? run.end) - backupAt : sinceBackup;
   return { mailboxes, messages, edits, logs, commits, sinceBackupMs };
 }
+
+/** Describes the data lost by a design whose `messagesLost` is always 0, as in `8 logs`. Empty if there is none. */
+export const describeUncountedLoss = (run: NarratedRun): string =>
+  hasMailboxServer(run.plan) ? '' : describeData(runCostAt(run).lost);
 
 export function finalOutcomeOfRun(run: NarratedRun): Outcome {
   const { plan, timeline, end } = run;

@@ -1,14 +1,20 @@
 import { formatCount } from '#helpers';
 import {
+  copyReplayQueueLength,
   countMail,
+  hasDatabaseFiles,
+  hasMailboxServer,
+  isMounted,
   passiveCopyReportOf,
   formatElapsedClockTime,
   describeDuration,
   nameOf,
   type PassiveCopyReport,
   type Instant,
+  type Plan,
 } from '#model';
-import { downtimeUntil } from './run-cost.ts';
+import { downtimeUntil, runCostAt } from './run-cost.ts';
+import { logsBehindOf, type DagCopy } from '../state/data-at-risk.ts';
 import { ownerOf, serviceOf } from '../state/service-state.ts';
 import type { PhaseKey } from '../timeline/failover-phases.ts';
 import { totalDurationOf } from './outcome.ts';
@@ -39,6 +45,8 @@ export const RUN_METRIC_NAMES = [
   'mail-lost',
   'edits-lost',
   'reseed',
+  'commits-lost',
+  'commits-at-risk',
 ] as const;
 
 export type RunMetricName = (typeof RUN_METRIC_NAMES)[number];
@@ -62,7 +70,7 @@ const SERVICE_LABELS = {
 } as const;
 
 /** The values that an article can display about the first replicated storage group. */
-export const PASSIVE_COPY_METRICS: Partial<
+const PASSIVE_COPY_METRICS: Partial<
   Readonly<Record<RunMetricName, (report: PassiveCopyReport) => string | number>>
 > = {
   'copy-status': ({ copyStatus }) => copyStatus,
@@ -76,10 +84,40 @@ export const PASSIVE_COPY_METRICS: Partial<
   reseed: ({ reseed }) => reseed,
 };
 
+/** Measures the longest queue among the passive copies of a DAG. */
+const longestQueue =
+  (lengthOf: typeof logsBehindOf) =>
+  (run: NarratedRun, at: Instant): number => {
+    const context = { plan: run.plan, world: run.worldAt(at) };
+    const isPassive = (copy: DagCopy): boolean =>
+      hasDatabaseFiles(copy) && !isMounted(copy) && copy.movement.value !== 'removed';
+    const copies = context.world.databaseCopies.filter(isPassive);
+    return Math.max(0, ...copies.map((copy) => lengthOf(context, copy, at)));
+  };
+
+/** The values that a DAG has too. They cover all its databases. */
+const DAG_METRICS: Partial<
+  Readonly<Record<RunMetricName, (run: NarratedRun, at: Instant) => number>>
+> = {
+  'copy-queue': longestQueue(logsBehindOf),
+  'replay-queue': longestQueue(copyReplayQueueLength),
+  'logs-lost': (run, at) => runCostAt(run, at).lost.logs,
+};
+
+/** False for a value that the model does not compute in a scenario, which would always read 0. */
+export function metricAppliesTo(plan: Plan, name: RunMetricName): boolean {
+  const isDag = plan.dagDatabases.length > 0;
+  if (name in PASSIVE_COPY_METRICS) return plan.copies.length > 0 || (isDag && name in DAG_METRICS);
+  if (name.startsWith('messages-') || name === 'recovery') return hasMailboxServer(plan);
+  if (name.startsWith('commits-')) return plan.scenario.replicas.length > 0;
+  if (name === 'regroup' || name === 'arbitration') return plan.quorum !== null;
+  return name !== 'services' || !isDag;
+}
+
 /** True if a displayed value describes one point in time, instead of accumulating over the run. */
 export const isPointInTimeMetric = (name: RunMetricName): boolean =>
   name in PASSIVE_COPY_METRICS ||
-  ['owner', 'service', 'instant', 'messages-waiting'].includes(name);
+  ['owner', 'service', 'instant', 'messages-waiting', 'commits-at-risk'].includes(name);
 
 /**
  * Formats a value from a run for display in an article's text, such as `43 s`, `0` or `NODE2`.
@@ -100,6 +138,8 @@ export function formatRunMetric(
     return describeDuration(
       totalOf((instant) => totalDurationOf(timeline.phases, phases, instant)),
     );
+  const dagMetric = plan.dagDatabases.length > 0 && DAG_METRICS[name];
+  if (dagMetric) return formatCount(dagMetric(run, at));
   const copyMetric = PASSIVE_COPY_METRICS[name];
   const [copy] = plan.copies;
   if (copyMetric) {
@@ -119,6 +159,16 @@ export function formatRunMetric(
       return String(totalOf((instant) => mailAt(instant).late));
     case 'messages-waiting':
       return String(mailAt(at).waiting);
+    case 'commits-lost':
+      // A later failover can regain commits.
+      return formatCount(
+        Math.max(
+          0,
+          totalOf((instant) => runCostAt(run, instant).lost.commits),
+        ),
+      );
+    case 'commits-at-risk':
+      return formatCount(runCostAt(run, at).atRisk.commits);
     case 'owner':
       return nameOf(plan, ownerOf(plan, world));
     case 'service':

@@ -4,6 +4,8 @@ import {
   databaseDisksOf,
   databaseFilesOf,
   dataLossAfterLog,
+  newestLogAtTime,
+  serverHostingCopy,
   activeCopyHostOf,
   isServerDestroyed,
   logPositionOf,
@@ -17,6 +19,7 @@ import {
   type Milliseconds,
   type PassiveCopyContext,
   type ResolvedResource,
+  type Plan,
   type World,
 } from '#model';
 
@@ -97,3 +100,22 @@ export function deletedMailboxesOf({ plan, world }: Context, at: Instant): reado
 /** Counts the commits that a forced failover left on other replicas. Resuming them discards these. */
 export const unsavedCommitsIn = ({ world }: Context): number =>
   Math.max(0, ...world.sqlServers.map(({ divergedCommits }) => divergedCommits));
+
+export type DagCopy = World['databaseCopies'][number];
+
+/** A copy in a DAG cannot know about the copies on the other side of a network partition. */
+export const copiesKnownTo = (world: World, copy: DagCopy): readonly DagCopy[] =>
+  databaseCopiesOf(world, copy.database).filter(
+    (other) =>
+      serverHostingCopy(world, other).partition === serverHostingCopy(world, copy).partition,
+  );
+
+/** Returns the copy queue length of a copy in a DAG. */
+export function logsBehindOf(
+  context: { readonly plan: Plan; readonly world: World },
+  copy: DagCopy,
+  at: Instant,
+): number {
+  const newestOf = (each: DagCopy): number => newestLogAtTime(context, each, at);
+  return Math.max(...copiesKnownTo(context.world, copy).map(newestOf)) - newestOf(copy);
+}

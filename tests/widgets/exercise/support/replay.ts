@@ -1,3 +1,4 @@
+import { describeCount } from '#helpers';
 import { loadScenario } from '#authoring';
 import { execute, planOf } from '#model';
 import { PARAMETER_NAMES, PARAMETER_REGISTRY } from '#model/parameters';
@@ -13,7 +14,7 @@ const RANGES = Object.fromEntries(
 export function replayedResultOf(
   exercise: ExerciseDefinition,
   review: Review,
-): Pick<Review, 'downtime' | 'messagesLost'> {
+): Pick<Review, 'downtime' | 'lostData'> {
   const state = parsePlaygroundLink(replayFragmentOf(exercise, review)?.slice(1) ?? '');
   if (!state || !('design' in state)) throw new Error('the replay does not open a design');
   const plan = planOf(
@@ -24,5 +25,8 @@ export function replayedResultOf(
   const { end } = review.run;
   const replay = new NarratedRun(execute({ plan, actions: linked.actions }, end), end);
   const { downtimeMs, messagesLost } = finalOutcomeOfRun(replay);
-  return { downtime: downtimeMs, messagesLost };
+  return {
+    downtime: downtimeMs,
+    lostData: messagesLost > 0 ? describeCount(messagesLost, 'message') : '',
+  };
 }
