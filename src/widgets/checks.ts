@@ -6,6 +6,7 @@ import {
   describeDuration,
   getGroupState,
   getResourceState,
+  resourcesNeededByOwner,
   isConnectedToNetwork,
   nameOf,
   type Node,
@@ -76,7 +77,7 @@ function checkGroup(cluster: InspectedCluster, group: ResolvedResourceGroup): Fi
   const partition = partitionHostingGroup(plan, world, group);
   const owner = getGroupState(partition, group).owner.value;
   const row = { part: group.id, cells: [group.name, nameOf(plan, owner)] };
-  const states = group.resources.map(
+  const states = resourcesNeededByOwner({ world }, partition, group).map(
     (resource) => getResourceState(partition, resource).state.value,
   );
   if (!isMember(getById(world.nodes, owner))) return { ...row, ...bad('Offline') };

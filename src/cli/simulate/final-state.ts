@@ -2,6 +2,8 @@ import { getById } from '#helpers';
 import {
   getGroupState,
   getResourceState,
+  resourcesNeededByOwner,
+  type ResolvedResource,
   isReportedAsJoining,
   type Instant,
   type Plan,
@@ -51,16 +53,17 @@ function groupState(states: readonly ResourceState[]): GroupState {
 
 function groupAt(plan: Plan, world: World, group: ResolvedResourceGroup) {
   const partition = partitionHostingGroup(plan, world, group);
-  const states = group.resources.map(
-    (resource) => [resource.id, getResourceState(partition, resource).state.value] as const,
-  );
+  const stateOf = (resource: ResolvedResource): ResourceState =>
+    getResourceState(partition, resource).state.value;
   const owner =
     ownerOf(plan, world) === 'none' ? 'none' : getGroupState(partition, group).owner.value;
   return {
-    state: groupState(states.map(([, state]) => state)),
+    state: groupState(resourcesNeededByOwner({ world }, partition, group).map(stateOf)),
     owner,
     believedBy: nodesClaimingOwnership(plan, world, group),
-    resources: Object.fromEntries(states),
+    resources: Object.fromEntries(
+      group.resources.map((resource) => [resource.id, stateOf(resource)]),
+    ),
   };
 }
 

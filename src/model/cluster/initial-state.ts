@@ -3,6 +3,7 @@ import { initialValueWithoutCause, INITIAL_EVENT_ID } from '../core/kernel/value
 import type { ResolvedResourceGroup, ResolvedResource } from '../core/scenario/group-plan.ts';
 import { cableId } from '../core/scenario/components.ts';
 import type { Plan } from '../core/scenario/plan.ts';
+import { resourcesNeededOn } from '../core/scenario/subnet-addresses.ts';
 import type { World, Node, Disk } from '../subsystem.ts';
 import type { NodeHardware } from '../hardware/state.ts';
 import { initialVoters } from './quorum/dynamic-quorum.ts';
@@ -64,10 +65,14 @@ function initialLinkState(): HeartbeatLinkState {
   };
 }
 
-function initialResource({ id, pollOffset }: ResolvedResource): ClusterResource {
+function initialResource(resource: ResolvedResource): ClusterResource {
+  const { id, pollOffset, group } = resource;
+  const needed = resourcesNeededOn(group.resources, ({ possibleOwners }) =>
+    possibleOwners.includes(group.owner),
+  );
   return {
     id,
-    state: initialValueWithoutCause('online'),
+    state: initialValueWithoutCause(needed.includes(resource) ? 'online' : 'offline'),
     stateSince: 0,
     attemptSince: 0,
     dueAt: 0,

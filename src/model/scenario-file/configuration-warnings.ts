@@ -1,5 +1,5 @@
 import { describeCount, describeList } from '#helpers';
-import { buildResourceGroupConfig } from '../core/scenario/group-plan.ts';
+import { buildResourceGroupConfig, possibleNodesOf } from '../core/scenario/group-plan.ts';
 import { componentsById } from '../core/scenario/components.ts';
 import { isWindows2008OrLater, isWindows2016OrLater } from '../core/scenario/windows-versions.ts';
 import type { GroupDefinition, NetworkDefinition, Scenario } from '../core/scenario/types.ts';
@@ -202,14 +202,10 @@ const quorumModel: WarningCheck = ({ quorum, profile, nodes, arrays: [array] }) 
     : [];
 };
 
-const possibleOwners: WarningCheck = ({ groups, nodes }) =>
-  groups.flatMap(({ id, owner, resources }) => {
-    const failoverTargets = nodes.filter(
-      (node) =>
-        node.id !== owner &&
-        resources.every((resource) => resource.possibleOwners.includes(node.id)),
-    );
-    return failoverTargets.length > 0
+const possibleOwners: WarningCheck = (scenario) =>
+  scenario.groups.flatMap((group) => {
+    const { id, owner } = group;
+    return possibleNodesOf(scenario, group).some((node) => scenario.nodes[node]?.id !== owner)
       ? []
       : `Group ${id} cannot fail over automatically, because no node other than ${owner} is a possible owner of all its resources (KB Q197047)`;
   });

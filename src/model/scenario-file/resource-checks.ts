@@ -1,8 +1,10 @@
 import { formatDuration } from '../core/wording/duration.ts';
+import { resourcesNeededOn } from '../core/scenario/subnet-addresses.ts';
 import type { ResourceType } from '../core/scenario/types.ts';
 import { isValidRetryPeriod } from '../cluster/properties/retry-period.ts';
 import { RETRY_DISABLED } from '../cluster/properties/definitions.ts';
 import { startFaultReasonsFor } from '../hardware/startup-faults/definitions.ts';
+import { impliedAddressOwners } from './address-owners.ts';
 import { checkReference, checkReferences } from './reference-checks.ts';
 import { resolveFileParameters } from './parameters.ts';
 import { suggestOneOf } from './suggestions.ts';
@@ -115,16 +117,36 @@ const checkDependsOnAny: ResourceCheck = ({ file, resource, path }) => {
 
 const checkPossibleOwners: ResourceCheck = ({ file, group, resource, path }) => {
   const keyPath = [...path, 'possible-owners'];
-  const ownerIds = resource['possible-owners'];
+  const implied = impliedAddressOwners(file, group);
+  if (implied.get(resource.id) === null)
+    return invalidValueProblem(
+      path,
+      `the nodes are in several subnets, and only the nodes in its own subnet can host the address ${resource.id}; list those nodes in "possible-owners"`,
+    );
+  const resources = definedItemsWithIndex(group.resources).map(([, each]) => ({
+    id: each.id ?? '',
+    type: each.type ?? 'generic',
+    dependsOn: definedItemsWithIndex(each['depends-on-any'] ?? each['depends-on']).map(
+      ([, id]) => id,
+    ),
+    dependsOnAny: 'depends-on-any' in each,
+    owners: each['possible-owners'] ?? implied.get(each.id),
+  }));
+  // A list with an invalid entry has its own error.
+  const listsOwner = ({ owners }: (typeof resources)[number]): boolean =>
+    !owners || owners.some((id) => id === undefined || id === group.owner);
   const omitsInitialOwner =
     group.owner !== undefined &&
-    ownerIds !== undefined &&
-    definedItemsWithIndex(ownerIds).length === ownerIds.length &&
-    !ownerIds.includes(group.owner);
-  const message = `${group.owner} is the initial owner of the group; add this node to "possible-owners"`;
+    resourcesNeededOn(resources, listsOwner).some(
+      (needed) => needed.id === resource.id && !listsOwner(needed),
+    );
+  const isListed = 'possible-owners' in resource;
+  const message = isListed
+    ? `${group.owner} is the initial owner of the group; add this node to "possible-owners"`
+    : `${group.owner} is the initial owner of the group, but no address is in its subnet; add one, or list the nodes of this address in "possible-owners"`;
   return [
-    ...checkReferences(keyPath, ownerIds, 'node', idsIfAllValid(file.nodes)),
-    ...(omitsInitialOwner ? invalidValueProblem(keyPath, message) : []),
+    ...checkReferences(keyPath, resource['possible-owners'], 'node', idsIfAllValid(file.nodes)),
+    ...(omitsInitialOwner ? invalidValueProblem(isListed ? keyPath : path, message) : []),
   ];
 };
 

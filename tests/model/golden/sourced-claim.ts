@@ -116,6 +116,7 @@ export const CITED_DOCUMENTS = [
   'SQL Server documentation: lease, cluster and health check timeouts',
   'SQL Server documentation: availability modes',
   'SQL Server documentation: failover modes',
+  'SQL Server documentation: multi-subnet clustering',
   'SQL Server documentation: perform a forced manual failover',
   'test results of a cluster on Windows Server 2019',
   'event 1130 of failover clusters',

@@ -26,6 +26,33 @@ export function clusterWithSubject(subject: string, options: ClusterOptions): Sc
   return scriptFor({ ...clusterScenario(options), subject });
 }
 
+/** Returns a cluster whose nodes are in two subnets, with one address of the mailbox server in each. */
+export function twoSubnetScenario(options: ClusterOptions = {}): Scenario {
+  const scenario = clusterScenario({
+    profile: 'windows-server-2008',
+    quorum: 'node-and-disk-majority',
+    node: { NODE2: { subnet: '2' } },
+    resource: {
+      'ip-address': { possibleOwners: ['NODE1'] },
+      'network-name': { dependsOn: ['ip-address', 'ip-address-2'], dependsOnAny: true },
+    },
+    ...options,
+  });
+  const second = {
+    id: 'ip-address-2',
+    name: 'Second address',
+    address: '10.2.0.50',
+    possibleOwners: ['NODE2'],
+  };
+  const groups = scenario.groups.map((group) => ({
+    ...group,
+    resources: group.resources.flatMap((resource) =>
+      resource.id === 'ip-address' ? [resource, { ...resource, ...second }] : resource,
+    ),
+  }));
+  return { ...scenario, groups };
+}
+
 /** Returns a cluster whose database disk was left in Available Storage, with no dependency on it. */
 export function withForgottenDisk(options: ClusterOptions = {}): Script {
   const scenario = clusterScenario({

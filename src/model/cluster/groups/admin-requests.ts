@@ -26,6 +26,7 @@ import {
 } from './group-context.ts';
 import {
   canHostGroup,
+  isAddressOfOtherSubnet,
   isPossibleOwner,
   checkNodeNotPaused,
   chooseNextGroupOwner,
@@ -155,14 +156,18 @@ export const FORCED_FAILOVER_REQUIRED_REFUSAL = refuseWithCommand(
  * or if a forced failover is required.
  */
 function bringOnlineRefusal(
-  { context, state, owner }: GroupContext<ReadContext>,
+  { context, state, partitionState, owner }: GroupContext<ReadContext>,
   chain: readonly ResolvedResource[],
   requested = chain,
 ): Refusal | null {
   if (state.needsForcedFailover) return FORCED_FAILOVER_REQUIRED_REFUSAL;
   const ownersOf = (resource: ResolvedResource): readonly string[] =>
     possibleOwnersOf(context, resource).value;
-  const barredResource = chain.find((resource) => !ownersOf(resource).includes(owner.id));
+  const barredResource = chain.find(
+    (resource) =>
+      !ownersOf(resource).includes(owner.id) &&
+      !isAddressOfOtherSubnet(context, partitionState, resource),
+  );
   if (barredResource?.type === 'availability-group')
     return createRefusal(
       'not-a-possible-owner',
@@ -195,6 +200,11 @@ export function bringOnline(context: RunContext, part: string): Refusal | null {
     return createRefusal(
       'belongs-elsewhere',
       `${owner.id} is a standby server, so it cannot take over the network name or services of ${inSentence(group.name)}. Those resources are tied to the original server. To recover them, rebuild that server with Setup /m:RecoverServer.`,
+    );
+  if (resource && isAddressOfOtherSubnet(context, partitionState, resource))
+    return createRefusal(
+      'not-a-possible-owner',
+      `${atSentenceStart(resource.name)} belongs to another subnet, so ${owner.id} cannot bring it online. ${owner.id} uses the address of its own subnet.`,
     );
   const chain = resource ? dependencyChainOf(groupContext, resource) : group.resources;
   const downStates = failedOrTakenOffline(partitionState, resource ? chain : ownerResources);
@@ -282,6 +292,7 @@ export function isResourceDownInOnlineGroup(
     state.desiredState.value === 'online' &&
     resourcesRunByOwner(partitionState, resource.group).includes(resource) &&
     isResourceDown(getResourceState(partitionState, resource)) &&
+    !isAddressOfOtherSubnet(context, partitionState, resource) &&
     failedOrTakenOffline(partitionState, chain).length > 0 &&
     ownerNotReadyRefusal(groupContext) === null &&
     bringOnlineRefusal(groupContext, chain, [resource]) === null
@@ -332,7 +343,8 @@ export function takeOffline(context: RunContext, part: string): Refusal | null {
   const { state, partitionState, owner } = groupContext;
   const resourceState = resource && getResourceState(partitionState, resource);
   const { desiredState } = resourceState ?? state;
-  if (isOfflineByRequest(resourceState ?? state))
+  const isUnused = resource && isAddressOfOtherSubnet(context, partitionState, resource);
+  if (isUnused || isOfflineByRequest(resourceState ?? state))
     return refuseAlreadyInState(plan, part, 'offline');
   const reason = eventReasonForUserAction(
     desiredState,

@@ -47,6 +47,7 @@ import {
   failuresSinceTime,
 } from './resource-lifecycle.ts';
 import {
+  isAddressOfOtherSubnet,
   isPossibleOwner,
   isGroupOnIneligibleNode,
   checkNodeNotPaused,
@@ -192,6 +193,7 @@ function stopResourceIfRequired(resourceContext: ResourceContext, toStop: Resour
 function startResourceIfReady(resourceContext: ResourceContext, toStop: ResourcesToStop): void {
   const { context, state: groupState, resource, resourceState, owner: node } = resourceContext;
   const { state, desiredState } = resourceState;
+  if (isAddressOfOtherSubnet(context, resourceContext.partitionState, resource)) return;
   const dependentsAreDown = dependentsDown(resourceContext, toStop);
   if (!dependentsAreDown.holds) return;
   if (state.value === 'failed') return recoverFailedResource(resourceContext, dependentsAreDown);

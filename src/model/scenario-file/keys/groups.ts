@@ -56,7 +56,7 @@ const resourceSchema = strictMappingSchema('a resource', {
   ],
   'possible-owners': [
     optionalIdListSchema('node'),
-    'The IDs or names of the nodes that can host the resource. Defaults to all nodes.',
+    'The IDs or names of the nodes that can host the resource. Defaults to all nodes. If "depends-on-any" gives a network name one IP address in each subnet, list the nodes of that address’s subnet. An address that is named after a subnet or site defaults to its nodes.',
   ],
   'affects-group': [
     optional(booleanSchema),

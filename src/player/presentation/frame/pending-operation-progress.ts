@@ -5,6 +5,7 @@ import {
   databaseFilesOf,
   passiveCopyReportOf,
   getResourceState,
+  resourcesNeededByOwner,
   type Instant,
   type Plan,
   type World,
@@ -62,7 +63,7 @@ function startupProgress(
 ): PendingOperationProgressView | null {
   if (!isNodeRunning(world, hostNodeOf(plan, world))) return null;
   const partition = partitionHostingGroup(plan, world);
-  const states = plan.mainGroup.resources.map((resource) => ({
+  const states = resourcesNeededByOwner({ world }, partition, plan.mainGroup).map((resource) => ({
     resource,
     state: getResourceState(partition, resource),
   }));

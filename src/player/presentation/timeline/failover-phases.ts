@@ -2,6 +2,7 @@ import { getById } from '#helpers';
 import {
   databaseFilesOf,
   getResourceState,
+  resourcesNeededByOwner,
   EVENT_MESSAGES,
   type Instant,
   type SimulationEvent,
@@ -76,7 +77,7 @@ function waitsForRouters(plan: Plan, world: World): boolean {
   return (
     plan.mainGroup.resources.some(({ type }) => type === 'ip-address') &&
     world.arpCacheNode.value !== hostNodeOf(plan, world) &&
-    plan.mainGroup.resources.every(
+    resourcesNeededByOwner({ world }, partition, plan.mainGroup).every(
       (resource) => getResourceState(partition, resource).state.value === 'online',
     )
   );

@@ -1,8 +1,12 @@
+import { twoSubnetScenario } from '../../support/cluster-variants.ts';
 import type { ClusterOptions } from '../../support/scenario.ts';
 import {
   all,
   happensOnce,
+  never,
   neverWith,
+  outcome,
+  refuses,
   noOutage,
   outage,
   ownerAmong,
@@ -23,6 +27,30 @@ const stretched: ClusterOptions = {
 
 /** A stretched cluster with two nodes in each of two sites, where the link between the sites fails. */
 export const multiSiteCases: readonly GoldenCase[] = [
+  {
+    name: 'address-in-each-subnet',
+    cluster: twoSubnetScenario(),
+    actions: [
+      '0s power-off NODE1',
+      '5m bring-online ip-address',
+      '6m power-on NODE1',
+      '15m move EXMBX NODE1',
+    ],
+    claims: {
+      'After a failover, only the address in the new owner’s subnet is online (SQL Server documentation: multi-subnet clustering)':
+        all(
+          resourceStates({ 'ip-address': 'offline', 'ip-address-2': 'online' }, '4m'),
+          outcome('online on NODE2', '4m'),
+        ),
+      'The other subnet’s address cannot be brought online, and does not fail (SQL Server documentation: multi-subnet clustering)':
+        all(refuses('not-a-possible-owner'), never('resource-failed')),
+      'A move back uses the first address again (SQL Server documentation: multi-subnet clustering)':
+        all(
+          resourceStates({ 'ip-address': 'online', 'ip-address-2': 'offline' }),
+          outcome('online on NODE1'),
+        ),
+    },
+  },
   {
     name: 'link-is-cut-and-the-witness-is-in-the-first-site',
     cluster: { ...stretched, sites: [[...firstSite, 'witness'], secondSite] },

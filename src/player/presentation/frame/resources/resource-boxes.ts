@@ -1,6 +1,7 @@
 import { describeList, formatCount, getOrThrow } from '#helpers';
 import {
   databaseFilesOf,
+  isAddressOfOtherSubnet,
   resourcesRunByOwner,
   getResourceState,
   hasOwnName,
@@ -152,10 +153,17 @@ export function resourceBoxesOf(
       ? { ...box, tone: 'failed' as const, statusText: 'no reply', progress: null }
       : box;
   });
-  const boxes = markUnusableDependents(plan, unmarkedBoxes);
+  const isUnused = ({ id }: ResourceBoxBeforeLayout): boolean =>
+    isAddressOfOtherSubnet({ world }, partition, getOrThrow(plan.resources, id));
+  const allBoxes = markUnusableDependents(plan, unmarkedBoxes);
+  const boxes = allBoxes.filter((box) => !isUnused(box));
   return {
     resources:
-      layOutResourceStack(boxes) ?? layOutResourceStack(groupBoxesByCategory(plan, boxes)) ?? [],
+      layOutResourceStack(
+        allBoxes.map((box) => (isUnused(box) ? { ...box, statusText: 'other subnet' } : box)),
+      ) ??
+      layOutResourceStack(groupBoxesByCategory(plan, boxes)) ??
+      [],
     rows: resourceRowsOf(plan, boxes),
     groupSummary: groupSummaryOf(plan, boxes),
   };
