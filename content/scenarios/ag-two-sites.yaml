@@ -1,5 +1,7 @@
 title: Availability group across two sites
-version: 1
+version: 2
+changes:
+  2: A primary replica that is cut off no longer hears of a forced failover, so there can be two.
 extends: ag-two-replicas
 nodes: [{ id: SQL3 }]
 replicas:

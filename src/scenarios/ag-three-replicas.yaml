@@ -1,6 +1,8 @@
 # With a third node, two voters remain when one node is lost.
 title: Availability group with three replicas
-version: 1
+version: 2
+changes:
+  2: While the asynchronous SQL3 is the primary replica, no other replica is synchronised.
 extends: ag-two-replicas
 nodes: [{ id: SQL3 }]
 replicas:

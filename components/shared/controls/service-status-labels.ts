@@ -16,7 +16,11 @@ export function serviceStatusOf(frame: Frame): Status {
   const { replicas, databases, service, displayedService, clients, clusteredServer } = frame;
   if (replicas) {
     const [headline, detail] = replicas.status;
-    return { tone: replicas.takesWrites ? 'online' : 'failed', headline, detail };
+    return {
+      tone: replicas.takesWrites && !replicas.isSplitBrain ? 'online' : 'failed',
+      headline,
+      detail,
+    };
   }
   if (databases)
     return { tone: databases.tone, headline: databases.status[0], detail: databases.status[1] };

@@ -67,7 +67,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
     'Pauses a node. The node keeps its current groups, but no other groups can move to it.',
   'resume-node NODE2': 'Resumes a paused node.',
   'force-quorum NODE2':
-    'Forces the cluster service to start on a node, even without quorum. If you list several nodes, the first forms the cluster and the others join it.',
+    'Forces the cluster service to start on a node, even without quorum. If you list several nodes, the first forms the cluster and the others join it. Nodes that are cut off do not learn of this. In a DAG, it is a datacentre switchover, which evicts them.',
   'start-cluster-service NODE1': 'Starts the cluster service on a node.',
   'stop-cluster-service NODE1':
     'Moves a node’s groups to other nodes and then stops the cluster service on that node. To keep the service stopped after the node restarts, add the "disabled" option.',

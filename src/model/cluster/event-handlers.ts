@@ -24,7 +24,12 @@ const onGroupChanged = (context: RunContext, { subject }: { readonly subject: st
   scheduleGroupReconcileInAllPartitions(context, subject);
 
 const onConfigurationChanged = (context: RunContext, { id }: { readonly id: number }): void =>
-  markAbsentNodesOutdated(context, id);
+  markAbsentNodesOutdated(context, 0, id);
+
+const onPauseChanged = (
+  context: RunContext,
+  { id, values }: EventOf<'node-paused' | 'node-resumed'>,
+): void => markAbsentNodesOutdated(context, nodeOf(context, values).partition, id);
 
 /** Counts a request to bring a group or resource online or offline as a configuration change. */
 const onDesiredStateChanged = (
@@ -70,8 +75,8 @@ export const clusterEventHandlers: EventHandlers = {
   'node-joined': onConfigurationAdopted,
   'quorum-forced': onConfigurationAdopted,
   'property-set': onConfigurationChanged,
-  'node-paused': onConfigurationChanged,
-  'node-resumed': onConfigurationChanged,
+  'node-paused': onPauseChanged,
+  'node-resumed': onPauseChanged,
   'group-moved': onGroupChanged,
   'group-brought-online': onDesiredStateChanged,
   'group-taken-offline': onDesiredStateChanged,

@@ -96,6 +96,7 @@ function initialGroup({ id, owner }: ResolvedResourceGroup): ClusterGroup {
     failovers: [],
     leftOfflineBy: [],
     needsForcedFailover: false,
+    branch: 0,
   };
 }
 
@@ -117,6 +118,8 @@ export function initialCluster(
     groups: plan.allGroups.map(initialGroup),
     resources: plan.allResources.map(initialResource),
     partitions: [],
+    forcedEventId: INITIAL_EVENT_ID,
+    alternateWitnessSite: null,
     networkStates: plan.internalNetworks.map(() => initialValueWithoutCause('up')),
     interfaceUpdateTimes: plan.heartbeatLinks.map(() => -1),
     nextInterfaceUpdateAt: -1,

@@ -4,13 +4,27 @@ import type { Node, World } from '../subsystem.ts';
 import type { ClusterGroup, ClusterResource, Partition } from './state.ts';
 
 /**
- * Returns a partition's view of the groups. Partition 0 is the main cluster, and any others were
- * created by forcing quorum.
+ * Returns a partition's view of the groups. Partition 0 is the main cluster, which is a running one if
+ * there is any.
  */
 export function partitionOf(world: World, index: number): Partition {
   const partition = index === 0 ? world : world.partitions[index - 1];
   if (!partition) throw new Error(`partition ${index} does not exist`);
   return partition;
+}
+
+/** Returns the node that has the newest configuration, or the first of several that share it. */
+export function nodeWithNewestPartition(world: World, nodes: readonly Node[]): Node | undefined {
+  const versionOf = ({ partition }: Node): number => partitionOf(world, partition).forcedEventId;
+  return nodes.reduce<Node | undefined>(
+    (newest, node) => (newest && versionOf(newest) >= versionOf(node) ? newest : node),
+    undefined,
+  );
+}
+
+/** Returns the configuration that nodes use when they run or form a cluster together. */
+export function partitionOfNodes(world: World, nodes: readonly Node[]): Partition {
+  return partitionOf(world, nodeWithNewestPartition(world, nodes)?.partition ?? 0);
 }
 
 export function ownerOf({ nodes }: World, { owner }: ClusterGroup): Node {

@@ -84,7 +84,9 @@ export function isInterfaceHealthy(
   const ownResult = reachesExternalHost(node);
   if (ownResult.holds) return every(connected, ownResult);
   const otherNodeReaches = anyOf(
-    world.nodes.filter((other) => other !== node),
+    world.nodes.filter(
+      (other) => other !== node && canReachSite(plan, world, node, plan.siteOf[other.index]).holds,
+    ),
     (other) => every(checkStateHasValue(other.system, 'up'), reachesExternalHost(other)),
   );
   const failsAlone = every(not(ownResult), otherNodeReaches);

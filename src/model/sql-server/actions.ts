@@ -11,7 +11,6 @@ import type {
   ActionDefinition,
   Actions,
   ButtonDefinition,
-  ReadContext,
   EventOf,
   ButtonContext,
   RunContext,
@@ -19,25 +18,27 @@ import type {
 import { actionHandlerFactory } from '../handlers.ts';
 import {
   performManualFailover,
-  performForcedFailover,
-  forcedFailoverRefusal,
   resumeAvailabilityGroupStart,
   awaitsManualFailover,
 } from './failover.ts';
 import { relinquishPrimaryRole } from './lease-and-health.ts';
 import {
+  areOnSameSide,
+  isSecondary,
   isSqlServerHealthy,
   replicaOf,
   replicaOnNode,
   listReplicas,
   type Replica,
 } from './replica.ts';
+import { stopReceivingCommits, isPrimaryOnline, updatePossibleOwners } from './synchronization.ts';
 import {
-  stopReceivingCommits,
-  isPrimaryOnline,
-  missingCommitsOf,
-  updatePossibleOwners,
-} from './synchronization.ts';
+  forcedFailoverRefusal,
+  lossByForcingTo,
+  performForcedFailover,
+} from './forced-failover.ts';
+import { notAMemberRefusal } from '../cluster/membership/admin-requests.ts';
+import { isServiceResponsive } from '../cluster/membership/members.ts';
 
 type Perform = (replica: Replica) => Refusal | null;
 
@@ -54,23 +55,8 @@ const sqlServerAction = (perform: Perform): ActionDefinition['perform'] =>
       : refuseOperatingSystemNotRunning(id, system.value);
   });
 
-/** Creates a handler for an action that applies only to secondary replicas. */
-const secondaryReplicaAction = (
-  perform: Perform,
-  isValidTarget = isSecondary,
-): ActionDefinition['perform'] =>
-  replicaAction((replica) =>
-    isValidTarget(replica)
-      ? perform(replica)
-      : createRefusal(
-          'is-primary',
-          `${replica.node.id} is the primary replica. Specify a secondary replica.`,
-        ),
-  );
-
-function isSecondary({ context, sql }: Replica<ReadContext>): boolean {
-  return context.world.primary.value !== sql.id;
-}
+const primaryRefusal = ({ node }: Replica): Refusal =>
+  createRefusal('is-primary', `${node.id} is the primary replica. Specify a secondary replica.`);
 
 /** Creates a button that is shown only while the replica's node is up. */
 function sqlButton(
@@ -168,7 +154,10 @@ export function stopSqlServerWithNode(
 
 /** Creates an action handler that suspends or resumes data movement to a replica. */
 const setDataMovement = (to: 'on' | 'suspended'): ActionDefinition['perform'] =>
-  secondaryReplicaAction((replica) => {
+  replicaAction((replica) => {
+    // A replica outside the cluster has no role, and cannot tell its primary.
+    if (!isServiceResponsive(replica.node)) return notAMemberRefusal(replica.node);
+    if (!isSecondary(replica)) return primaryRefusal(replica);
     const { context, sql } = replica;
     const { id: node } = replica.node;
     if (sql.movement.value === to)
@@ -188,13 +177,13 @@ const setDataMovement = (to: 'on' | 'suspended'): ActionDefinition['perform'] =>
     if (to === 'on') return null;
     stopReceivingCommits(replica);
     sql.isSynchronized = { value: false, cause };
-    updatePossibleOwners(context, cause);
+    updatePossibleOwners(replica, cause);
     return null;
   });
 
 /** Describes the data that a forced failover to a replica would lose. */
 function describeDataLoss(replica: Replica<ButtonContext>): string {
-  const lostCommits = missingCommitsOf(replica);
+  const lostCommits = lossByForcingTo(replica).gone;
   return lostCommits === 0 ? 'no data loss' : `lose ${describeCount(lostCommits, 'transaction')}`;
 }
 
@@ -277,7 +266,10 @@ export const sqlServerActions: Actions = {
     button: sqlButton(
       'causesFault',
       (node) => `Suspend data movement to ${node}`,
-      (replica) => isSecondary(replica) && replica.sql.movement.value === 'on',
+      (replica) =>
+        isServiceResponsive(replica.node) &&
+        isSecondary(replica) &&
+        replica.sql.movement.value === 'on',
     ),
     perform: setDataMovement('suspended'),
   },
@@ -289,7 +281,7 @@ export const sqlServerActions: Actions = {
         divergedCommits === 0
           ? `Resume data movement to ${node}`
           : `Resume ${node} (discard ${describeCount(divergedCommits, 'transaction')})`,
-      ({ sql }) => sql.movement.value === 'suspended',
+      ({ sql, node }) => isServiceResponsive(node) && sql.movement.value === 'suspended',
     ),
     perform: setDataMovement('on'),
   },
@@ -297,9 +289,10 @@ export const sqlServerActions: Actions = {
     targetKinds: ['sql-server'],
     button: sqlButton('isRepair', (node) => `Fail over to ${node}`, awaitsManualFailover),
     // While there is no primary replica, the previous primary is a valid target too.
-    perform: secondaryReplicaAction(
-      performManualFailover,
-      (replica) => isSecondary(replica) || !isPrimaryOnline(replica.context).holds,
+    perform: replicaAction((replica) =>
+      isSecondary(replica) || !isPrimaryOnline(replica).holds
+        ? performManualFailover(replica)
+        : primaryRefusal(replica),
     ),
   },
   'force-failover': {
@@ -309,7 +302,9 @@ export const sqlServerActions: Actions = {
       (node, replica) => `Force failover to ${node} (${describeDataLoss(replica)})`,
       (replica) =>
         forcedFailoverRefusal(replica) === null &&
-        !listReplicas(replica.context).some(awaitsManualFailover),
+        !listReplicas(replica.context).some(
+          (other) => areOnSameSide(other, replica) && awaitsManualFailover(other),
+        ),
     ),
     perform: replicaAction(performForcedFailover),
   },

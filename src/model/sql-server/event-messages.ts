@@ -53,13 +53,26 @@ interface SqlServerEvents {
   'session-restored': OnNode & { missing: number; takesMs: number; undone: number };
   'replica-left-behind': OnNode & { by: string };
   'replica-synchronized': OnNode & { by: string };
-  /** A replica replaces `before` as primary. `hadFailed` means a restart on the same node. */
-  'became-primary': OnNode & { before: string; hadFailed: boolean; isForced: boolean };
+  /**
+   * A replica replaces `before` as primary. `hadFailed` means a restart on the same node. `also` is
+   * the primary of another cluster.
+   */
+  'became-primary': OnNode & {
+    before: string;
+    hadFailed: boolean;
+    isForced: boolean;
+    also?: string;
+  };
   /**
    * A failover is forced. `gone` counts the confirmed commits that the new primary lacks, and
    * `regained` counts the commits that it still has although an earlier forced failover lost them.
    */
   'failover-forced': OnNode & { gone: number; regained: number };
+  /**
+   * A replica learns that a failover to `by` was forced. `own` counts its commits that `by` lacks.
+   * `gone` and `regained` correct the loss, by the commits that either side has confirmed since.
+   */
+  'forced-failover-found': OnNode & { by: string; own: number; gone: number; regained: number };
   /** A secondary replica cannot take over automatically. `obstacle` is the first reason. */
   'takeover-refused': OnNode & { obstacle: 'not-synchronized' | 'asynchronous' | 'manual' };
   'replica-suspended': OnNode;
@@ -102,7 +115,7 @@ const FAILOVER_OBSTACLE_MESSAGES = {
   'not-synchronized':
     'This replica is not synchronised, so a failover could lose data. SQL Server fails over automatically only to a synchronised replica.',
   asynchronous:
-    'The replica uses asynchronous commit, so it might be missing transactions. It can become the primary replica only through a forced failover.',
+    'Commits to this replica are asynchronous, so it might be missing transactions. It can become the primary replica only through a forced failover.',
   manual:
     'The failover mode of this replica or of the previous primary replica is Manual, so an administrator must start the failover. Automatic failover requires both replicas to be set to Automatic.',
 } as const;
@@ -218,23 +231,25 @@ export const sqlServerEventMessages = {
     headline: turningPoint('pending', `${by} stops waiting for ${node}`),
     why: `${node} is no longer synchronised, so it cannot take over automatically until it catches up.`,
   }),
-  'replica-synchronized': ({ values: { node, by } }, { scenario }) => ({
+  'replica-synchronized': ({ values: { node, by } }) => ({
     text: `${node} is synchronised again`,
     headline: redundancyChange(
       'online',
       happensTo(node, 'is synchronised again', 'are synchronised again'),
     ),
-    why: `${node} now has all the changes from ${by} and can take over without losing data.${
-      scenario.replicas.some((replica) => replica.node === by && replica.commits === 'asynchronous')
-        ? ` The simulation assumes that an administrator has switched the current primary replica, ${by}, to synchronous commit.`
-        : ''
-    }`,
+    why: `${node} now has all the changes from ${by} and can take over without losing data.`,
   }),
-  'became-primary': ({ values: { node, before, hadFailed, isForced } }, plan) =>
-    isForced
+  'became-primary'({ values: { node, before, hadFailed, isForced, also } }, plan) {
+    if (also)
+      return {
+        text: `${node} becomes a second primary replica`,
+        headline: result('failed', `split-brain: ${node} is also primary`),
+        why: `${also} is the primary replica in a separate cluster, and neither knows of the other. Each confirms transactions that the other never receives.`,
+      };
+    return isForced
       ? {
           text: `${node} becomes the primary replica`,
-          why: 'After a forced failover, SQL Server suspends replication to the other replicas. Those replicas cannot take over automatically until an administrator resumes replication.',
+          why: 'After a forced failover, SQL Server suspends replication to the other replicas in the cluster. A replica that is cut off does not know of the failover.',
         }
       : before === ''
         ? {
@@ -246,7 +261,8 @@ export const sqlServerEventMessages = {
         : {
             text: `${node} becomes the primary replica`,
             why: `${node} was synchronised, so it has every committed transaction.`,
-          },
+          };
+  },
   'failover-forced': ({ values: { node, gone } }) => ({
     ...you('force', `a failover to ${node}`),
     headline: byAdministrator(`forces a failover to ${node}`),
@@ -254,6 +270,14 @@ export const sqlServerEventMessages = {
       gone === 0
         ? `${node} has every committed transaction, so no data is lost. The other replicas receive no updates until an administrator resumes replication.`
         : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. Another replica might still have the missing data. Recover that data before you resume replication, or it will be discarded.`,
+  }),
+  'forced-failover-found': ({ values: { node, by, own } }) => ({
+    text: `${node} learns of the forced failover to ${by}`,
+    headline: turningPoint(
+      'pending',
+      happensTo(node, 'rejoins as a suspended secondary', 'rejoin as suspended secondaries'),
+    ),
+    why: `${node} becomes a secondary replica, and its databases are suspended.${own === 0 ? '' : ` It has ${describeCount(own, 'transaction')} that ${by} lacks. Save that data before you resume replication, or it will be discarded.`}`,
   }),
   'takeover-refused': {
     explainsOutage: true,

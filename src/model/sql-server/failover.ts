@@ -1,6 +1,5 @@
 import { INITIAL_EVENT_ID, type EventId } from '../core/kernel/value-with-cause.ts';
 import {
-  eventReasonForUserAction,
   causeIdsOf,
   every,
   conditionResult,
@@ -10,12 +9,7 @@ import {
   type ConditionResult,
 } from '../core/kernel/rule.ts';
 import { updateState } from '../core/kernel/update-state.ts';
-import {
-  createRefusal,
-  refuseWithCommand,
-  refuseOperatingSystemNotRunning,
-  type Refusal,
-} from '../core/wording/refusals.ts';
+import { createRefusal, type Refusal } from '../core/wording/refusals.ts';
 import type {
   ReadContext,
   Node,
@@ -24,20 +18,14 @@ import type {
   ResourceBehaviour,
   RunContext,
 } from '../subsystem.ts';
-import {
-  scheduleGroupReconcile,
-  setGroupOwner,
-  isResourceDown,
-  groupContextForAdminRequest,
-  type GroupContext,
-} from '../cluster/groups/group-context.ts';
+import { groupContextForAdminRequest, type GroupContext } from '../cluster/groups/group-context.ts';
 import {
   FORCED_FAILOVER_REQUIRED_REFUSAL,
   bringOnline,
   ownerNotReadyRefusal,
   startPlannedGroupMove,
 } from '../cluster/groups/admin-requests.ts';
-import { peerStateOf } from '../cluster/membership/members.ts';
+import { isServiceResponsive } from '../cluster/membership/members.ts';
 import { getResourceState } from '../cluster/partition.ts';
 import type { ClusterResource } from '../cluster/state.ts';
 import {
@@ -46,29 +34,33 @@ import {
   availabilityGroupResourceOf,
   isSqlServerHealthy,
   getPrimaryReplica,
+  isSecondary,
+  isSynchronousPair,
+  listReplicas,
   replicaOnNode,
+  primaryOfBranch,
   getSecondaryReplicas,
   type Replica,
   type SqlServer,
 } from './replica.ts';
 import {
   faultBlockingNewConnections,
-  confirmedCommitCount,
   canConfirmCommits,
   isPrimaryOnline,
-  missingCommitsOf,
   stopReceivingCommits,
   updatePossibleOwners,
   autoFailoverBlockerOf,
   canReachPrimary,
   canRecordReplicaSyncState,
 } from './synchronization.ts';
+import { notAMemberRefusal } from '../cluster/membership/admin-requests.ts';
+import { branchAt, confirmedCommitCount } from './branches.ts';
 
 /** Holds if a replica has every commit, which SQL Server requires of a new primary. */
-function canTakePrimaryRole({ context, sql }: Replica): ConditionResult {
-  const { id, isSynchronized } = sql;
+function canTakePrimaryRole(replica: Replica): ConditionResult {
+  const { isSynchronized } = replica.sql;
   return conditionResultFromEvent(
-    context.world.primary.value === id || isSynchronized.value,
+    !isSecondary(replica) || isSynchronized.value,
     isSynchronized.cause,
   );
 }
@@ -80,10 +72,16 @@ function canTakePrimaryRole({ context, sql }: Replica): ConditionResult {
 function becomePrimary(replica: Replica, onlineEvent: EventId): void {
   const { context, sql, node } = replica;
   const { world, at } = context;
-  const { value: previousPrimary, cause: previousPrimarySince } = world.primary;
+  const branch = branchAt(world, sql.branch);
+  const { value: previousPrimary, cause: previousPrimarySince } = branch.primary;
   const { state, resourceState } = availabilityGroupInReplicaPartition(replica);
+  const rival = listReplicas(context).find(
+    (other) =>
+      other.sql.branch !== sql.branch && !isSecondary(other) && isPrimaryOnline(other).holds,
+  );
   const values = {
     node: node.id,
+    ...(rival && { also: rival.node.id }),
     before: previousPrimary === sql.id ? '' : previousPrimary,
     hadFailed: resourceState.failures.some(({ id }) => id > previousPrimarySince),
     // Only a forced failover changes the primary role and the group owner in the same event.
@@ -92,8 +90,8 @@ function becomePrimary(replica: Replica, onlineEvent: EventId): void {
   };
   const reason = { because: causeIdsOf(onlineEvent, sql.isSynchronized), rule: 'take-role' };
   const cause = context.record('became-primary', sql.id, values, reason);
-  world.commits = { count: confirmedCommitCount(context), countedAt: null };
-  world.primary = { value: sql.id, cause };
+  branch.commits = { count: confirmedCommitCount(context, sql.branch), countedAt: null };
+  branch.primary = { value: sql.id, cause };
   updateState(sql, {
     isPrimary: { value: true, cause },
     leaseSince: at,
@@ -106,11 +104,8 @@ function becomePrimary(replica: Replica, onlineEvent: EventId): void {
     receivedCommits: null,
     catchUpSince: null,
   });
-  for (const secondary of getSecondaryReplicas(context)) {
+  for (const secondary of getSecondaryReplicas(replica)) {
     const { sql: other } = secondary;
-    // An asynchronous replica counts as synchronised only while it is the primary.
-    if (other.commits === 'asynchronous' && other.isSynchronized.value)
-      other.isSynchronized = { value: false, cause };
     // A secondary keeps its session only if it can open a new connection to the new primary.
     if (
       other.session.value === 'open' &&
@@ -124,7 +119,7 @@ function becomePrimary(replica: Replica, onlineEvent: EventId): void {
     if (other.isSynchronized.value && canRecordReplicaSyncState(replica))
       other.isSynchronized = { value: false, cause };
   }
-  updatePossibleOwners(context, cause);
+  updatePossibleOwners(replica, cause);
 }
 
 function stepDown(context: RunContext, { id, system }: Node, cause: EventId): void {
@@ -160,7 +155,10 @@ export const availabilityGroupBehaviour: ResourceBehaviour = {
   },
   onOffline: (context, _resource, node, cause) => stepDown(context, node, cause),
   onTerminated: (context, _resource, node, cause) => stepDown(context, node, cause),
-  isServing: (readContext) => canConfirmCommits(readContext),
+  isServing(context, { id }) {
+    const branch = replicaOnNode(context, id)?.sql.branch ?? context.world.kept.branch;
+    return canConfirmCommits(primaryOfBranch(context, branch));
+  },
 };
 
 /** Reschedules a blocked attempt to bring the group online, so that it ends after the usual time. */
@@ -204,27 +202,29 @@ export function recordWhyFailoverDidNotOccur(
   const { plan } = context;
   if (plan.scenario.replicas.length === 0 || availabilityGroupResourceOf(plan).group.id !== subject)
     return;
-  for (const replica of getSecondaryReplicas(context)) {
+  for (const replica of listReplicas(context).filter(isSecondary)) {
     const obstacle = autoFailoverBlockerOf(replica);
-    if (obstacle === null || !isReplicaResponsive(replica).holds) continue;
+    if (obstacle === null || !isReplicaResponsive(replica).holds || isPrimaryOnline(replica).holds)
+      continue;
     const reason = { because: causeIdsOf(cause, replica.sql.isSynchronized), rule: 'take-role' };
     context.record('takeover-refused', replica.sql.id, { node: replica.node.id, obstacle }, reason);
   }
 }
 
-const isSynchronizedReplica = ({ commits, isSynchronized }: SqlServer): boolean =>
+export const isSynchronizedReplica = ({ commits, isSynchronized }: SqlServer): boolean =>
   commits === 'synchronous' && isSynchronized.value;
 
 /** True if there is no primary and this replica is available for a manual failover. */
-export function awaitsManualFailover({ context, sql, node }: Replica<ReadContext>): boolean {
+export function awaitsManualFailover(replica: Replica<ReadContext>): boolean {
+  const { context, sql, node } = replica;
   const resource = availabilityGroupResourceOf(context.plan);
-  const groupContext = groupContextForAdminRequest(context, resource.group);
+  const groupContext = groupContextForAdminRequest(context, resource.group, node);
   const { state, partitionState } = groupContext;
   const { desiredState } = getResourceState(partitionState, resource);
   const isLeftOffline =
     (state.desiredState.value !== 'online' || desiredState.value === 'offline') &&
     !state.needsForcedFailover &&
-    !isPrimaryOnline(context).holds &&
+    !isPrimaryOnline(replica).holds &&
     !ownerNotReadyRefusal(groupContext);
   const isActiveMember = node.service.value === 'running' && !node.paused.value;
   return isLeftOffline && isActiveMember && isSqlServerHealthy(sql) && isSynchronizedReplica(sql);
@@ -244,12 +244,19 @@ function requestAllOnline({ group, state, partitionState }: GroupContext, cause:
  * Failover modes). SQL Server first makes the replica a possible owner, whatever its failover mode,
  * and undoes this if the cluster refuses.
  */
-export function performManualFailover({
-  context,
-  sql,
-  node: { id: node },
-}: Replica): Refusal | null {
-  const { plan, world } = context;
+export function performManualFailover(replica: Replica): Refusal | null {
+  const { context, sql, node: server } = replica;
+  const { world } = context;
+  const node = server.id;
+  if (!isServiceResponsive(server)) return notAMemberRefusal(server);
+  const { group, state } = availabilityGroupInReplicaPartition(replica);
+  if (state.needsForcedFailover) return FORCED_FAILOVER_REQUIRED_REFUSAL;
+  const primary = getPrimaryReplica(replica).node.id;
+  if (sql.commits === 'synchronous' && !isSynchronousPair(replica))
+    return createRefusal(
+      'not-synchronized',
+      `${primary} uses asynchronous commit, so ${node} is not synchronised. For a planned failover, an administrator first sets both replicas to synchronous commit. In a simulation, the scenario sets the modes.`,
+    );
   if (!isSynchronizedReplica(sql))
     return createRefusal(
       'not-synchronized',
@@ -257,124 +264,14 @@ export function performManualFailover({
         ? `${node} uses asynchronous commit, so it can become the primary replica only through a forced failover. For a planned failover, choose a synchronous replica.`
         : `${node} is not synchronised, so a failover could lose committed transactions. Wait until it has caught up, or choose another replica.`,
     );
-  const { group } = availabilityGroupResourceOf(plan);
   const { properties } = world;
-  const groupContext = groupContextForAdminRequest(context, group);
-  const { state } = groupContext;
-  if (state.needsForcedFailover) return FORCED_FAILOVER_REQUIRED_REFUSAL;
-  updatePossibleOwners(context, sql.isSynchronized.cause, sql.id);
+  updatePossibleOwners(replica, sql.isSynchronized.cause, sql.id);
   const isOwner = state.owner.value === node;
   const refusal = isOwner
-    ? bringOnline(context, group.id)
+    ? bringOnline(context, group.id, server)
     : startPlannedGroupMove(context, group, node);
   if (refusal) world.properties = properties;
-  else if (!isOwner) requestAllOnline(groupContext, state.movingTo.cause);
+  else if (!isOwner)
+    requestAllOnline(availabilityGroupInReplicaPartition(replica), state.movingTo.cause);
   return refusal;
-}
-
-/** Returns why a forced failover is not allowed (no quorum, or a primary exists), or null. */
-export function forcedFailoverRefusal(replica: Replica<ReadContext>): Refusal | null {
-  const { context, sql, node } = replica;
-  const { id, system, service, membershipStage, leaving, paused } = node;
-  if (system.value !== 'up') return refuseOperatingSystemNotRunning(id, system.value);
-  if (service.value !== 'running')
-    return refuseWithCommand(
-      'no-quorum',
-      `${id} needs quorum before you can force a failover. Force quorum first`,
-      `force-quorum ${id}`,
-    );
-  if (!isSqlServerHealthy(sql))
-    return createRefusal('not-running', `SQL Server on ${id} is not responding.`);
-  if (paused.value)
-    return createRefusal(
-      'paused',
-      `The availability group cannot come online on ${id} because the node is paused. Resume the node first.`,
-    );
-  if (isPrimaryOnline(context).holds)
-    return createRefusal(
-      'has-primary',
-      `${getPrimaryReplica(context).node.id} is the primary replica. The simulation allows a forced failover only when there is no primary replica.`,
-    );
-  const { group, state, partitionState, owner } = availabilityGroupInReplicaPartition(replica);
-  const resources = group.resources.map((resource) => getResourceState(partitionState, resource));
-  const isLeftOffline =
-    state.needsForcedFailover ||
-    state.desiredState.value === 'failed' ||
-    peerStateOf(node, owner).value === 'down';
-  const isSettled = membershipStage.value === 'settled' && leaving.value === 'no';
-  return isLeftOffline &&
-    isSettled &&
-    state.movingTo.value === null &&
-    resources.every(isResourceDown)
-    ? null
-    : createRefusal(
-        'busy',
-        'You cannot force a failover now. If the cluster is still moving or recovering the availability group, wait until it has finished. If you took the group offline, bring it online instead.',
-      );
-}
-
-/** Suspends data movement to all other replicas, which keep their data. */
-function suspendOthers({ context, sql }: Replica, sharedCommits: number, cause: EventId): void {
-  const confirmed = confirmedCommitCount(context);
-  for (const other of context.world.sqlServers) {
-    if (other === sql) continue;
-    const receivedCommits = other.receivedCommits ?? confirmed;
-    updateState(other, {
-      receivedCommits: Math.min(receivedCommits, sharedCommits),
-      divergedCommits: other.divergedCommits + Math.max(0, receivedCommits - sharedCommits),
-      movement: { value: 'suspended', cause },
-      session: { value: 'lost', cause },
-      isSynchronized: { value: false, cause },
-    });
-  }
-}
-
-/**
- * Makes a replica the primary and its node the group owner, losing any commits that it lacks
- * (FORCE_FAILOVER_ALLOW_DATA_LOSS). If quorum was not forced, a synchronised replica performs a
- * planned failover instead (Perform a forced manual failover).
- */
-export function performForcedFailover(replica: Replica): Refusal | null {
-  const refusal = forcedFailoverRefusal(replica);
-  if (refusal) return refusal;
-  const { context, sql, node } = replica;
-  const { world } = context;
-  if (
-    !groupContextForAdminRequest(context, availabilityGroupResourceOf(context.plan).group).state
-      .needsForcedFailover &&
-    isSynchronizedReplica(sql)
-  )
-    return performManualFailover(replica);
-  const resourceContext = availabilityGroupInReplicaPartition(replica);
-  const { group, state, partitionState } = resourceContext;
-  const reason = eventReasonForUserAction(node.service, node.membershipStage, state.desiredState);
-  const values = { node: node.id, gone: missingCommitsOf(replica), regained: sql.divergedCommits };
-  const cause = context.record('failover-forced', sql.id, values, reason);
-  for (const other of getSecondaryReplicas(context))
-    if (other.sql.catchUpSince !== null) stopReceivingCommits(other);
-  const sharedCommits = sql.receivedCommits ?? confirmedCommitCount(context);
-  suspendOthers(replica, sharedCommits, cause);
-  world.commits = { count: sharedCommits + sql.divergedCommits, countedAt: null };
-  world.primary = { value: sql.id, cause };
-  updateState(sql, {
-    receivedCommits: null,
-    divergedCommits: 0,
-    movement: { value: 'on', cause },
-    isSynchronized: { value: true, cause },
-  });
-  updatePossibleOwners(context, cause);
-  setGroupOwner(state, node.id, cause);
-  updateState(state, {
-    desiredState: { value: 'online', cause },
-    needsForcedFailover: false,
-    failovers: [],
-  });
-  for (const resource of group.resources)
-    updateState(getResourceState(partitionState, resource), {
-      state: { value: 'offline', cause },
-      desiredState: { value: 'online', cause },
-      failures: [],
-    });
-  scheduleGroupReconcile(resourceContext);
-  return null;
 }

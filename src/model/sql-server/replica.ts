@@ -9,6 +9,7 @@ import type { ReplicaDefinition } from '../core/scenario/types.ts';
 import { taskHandlerFactory, type TaskHandler } from '../handlers.ts';
 import { getResourceContext, type ResourceContext } from '../cluster/groups/group-context.ts';
 import type { ReadContext, Node, RunContext } from '../subsystem.ts';
+import { branchAt, type Branch } from './branches.ts';
 
 /** A SQL Server instance on a node, with its replica of the databases. */
 export interface SqlServer extends ScheduledTaskTarget, Omit<ReplicaDefinition, 'node'> {
@@ -44,15 +45,18 @@ export interface SqlServer extends ScheduledTaskTarget, Omit<ReplicaDefinition, 
   catchUpSince: Instant | null;
   /** The number of commits that this replica has but the primary lacks. Undone on reconnection. */
   divergedCommits: number;
+  /** The index of the branch that the replica follows, and of the one that has its diverged commits. */
+  branch: number;
+  divergedBranch: number;
 }
 
 export interface SqlServerSubsystemState {
   /** The SQL Server instances, in scenario order. Empty if there is no availability group. */
   readonly sqlServers: readonly SqlServer[];
-  /** The most recent primary replica, even if it has since failed. */
-  primary: ValueWithCause<string>;
-  /** The commit total as of `countedAt`, which is null while nothing is being committed. */
-  commits: { readonly count: number; readonly countedAt: Instant | null };
+  /** The histories of commits, oldest first. */
+  readonly branches: readonly Branch[];
+  /** The branch that the last forced failover or reunion kept, and the commits that it lacked then. */
+  kept: { readonly branch: number; readonly lostCommits: number };
 }
 
 declare module '../subsystem.ts' {
@@ -90,17 +94,42 @@ export function replicaOnNode<Context extends ReadContext>(
   return listReplicas(context).find(({ node }) => node.id === id);
 }
 
-/** Returns the most recent primary replica. */
-export function getPrimaryReplica<Context extends ReadContext>(context: Context): Replica<Context> {
-  const { sqlServers, primary } = context.world;
-  return replicaOf(context, getById(sqlServers, primary.value));
+/** Returns the most recent primary replica that a replica knows of, which may be itself. */
+export function getPrimaryReplica<Context extends ReadContext>({
+  context,
+  sql,
+}: Replica<Context>): Replica<Context> {
+  return primaryOfBranch(context, sql.branch);
 }
 
-export function getSecondaryReplicas<Context extends ReadContext>(
-  context: Context,
-): readonly Replica<Context>[] {
-  return listReplicas(context).filter(({ sql }) => sql.id !== context.world.primary.value);
+export const isSecondary = ({ context, sql }: Replica<ReadContext>): boolean =>
+  branchAt(context.world, sql.branch).primary.value !== sql.id;
+
+/** Returns the secondary replicas on a replica's branch. */
+export function getSecondaryReplicas<Context extends ReadContext>({
+  context,
+  sql,
+}: Replica<Context>): readonly Replica<Context>[] {
+  return listReplicas(context).filter(
+    (other) => other.sql.branch === sql.branch && isSecondary(other),
+  );
 }
+
+/** True if two replicas have the same cluster configuration, and know of the same forced failovers. */
+export const areOnSameSide = (a: Replica<ReadContext>, b: Replica<ReadContext>): boolean =>
+  a.sql.branch === b.sql.branch && a.node.partition === b.node.partition;
+
+export function primaryOfBranch<Context extends ReadContext>(
+  context: Context,
+  branch: number,
+): Replica<Context> {
+  const { world } = context;
+  return replicaOf(context, getById(world.sqlServers, branchAt(world, branch).primary.value));
+}
+
+/** Commits are synchronous only if both the replica and its primary are set so (Availability modes). */
+export const isSynchronousPair = (replica: Replica<ReadContext>): boolean =>
+  replica.sql.commits === 'synchronous' && getPrimaryReplica(replica).sql.commits === 'synchronous';
 
 export function availabilityGroupResourceOf({ allResources }: Plan): ResolvedResource {
   return allResources.find(({ type }) => type === 'availability-group') as ResolvedResource;

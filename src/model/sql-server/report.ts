@@ -12,13 +12,22 @@ import {
   availabilityGroupInReplicaPartition,
   isReplicaResponsive,
   getPrimaryReplica,
+  isSynchronousPair,
   replicaOnNode,
+  primaryOfBranch,
   listReplicas,
   getSecondaryReplicas,
   type Replica,
   type SqlServer,
 } from './replica.ts';
-import { isPrimaryOnline, missingCommitsOf, newestCommitOf } from './synchronization.ts';
+import {
+  canConfirmCommits,
+  isPrimaryOnline,
+  missingCommitsOf,
+  newestCommitOf,
+} from './synchronization.ts';
+import { commitsOutside, confirmedCommitCount } from './branches.ts';
+import { commitsSharedWith } from './forced-failover.ts';
 
 /** The status of a replica as an administrator would see it. */
 export interface ReplicaReport {
@@ -27,10 +36,19 @@ export interface ReplicaReport {
   readonly role: 'primary' | 'secondary' | 'resolving';
   /** `runs`: running normally. `off`: the node is not running. `frozen`: the whole node hangs. */
   readonly process: 'runs' | 'hung' | 'stopped' | 'stuck' | 'frozen' | 'off';
+  /** The node of the most recent primary replica that this replica knows of. */
+  readonly primary: string;
+  /** True if a forced failover that the replica does not know of has superseded that primary. */
+  readonly isSuperseded: boolean;
+  /** True for a primary replica that can confirm commits. */
+  readonly canCommit: boolean;
+  /** A secondary is synchronous only if its primary is too. */
   readonly mode: ReplicaDefinition['commits'];
   readonly state: 'synchronized' | 'synchronizing' | 'not-synchronizing' | 'suspended';
-  /** The number of commits that the replica is behind. */
+  /** The number of commits that the replica is behind the side that wins a split. */
   readonly commitsBehind: number;
+  /** The number of its commits that this side lacks. A resume discards them. */
+  readonly ownCommits: number;
   readonly newestCommit: number;
   /** The time left until a silent session with the primary ends, or null if it is not silent. */
   readonly sessionEndsIn: Milliseconds | null;
@@ -60,23 +78,27 @@ const hasSessionDeadline = ({ silentSince, sessionEndsAt }: SqlServer): boolean 
  * the secondary role only when the group's state changes in the cluster. That is an assumption,
  * based on the reason that SQL Server logs for the change to RESOLVING_NORMAL.
  */
-function isLossOfPrimaryUnnoticed({ context, node }: Replica<ReadContext>): boolean {
-  const primary = getPrimaryReplica(context);
+function isLossOfPrimaryUnnoticed(replica: Replica<ReadContext>): boolean {
+  const primary = getPrimaryReplica(replica);
   const { state } = availabilityGroupInReplicaPartition(primary).resourceState;
   return (
     processOf(primary) === 'off' &&
     state.cause === primary.sql.isPrimary.cause &&
-    peerStateOf(node, primary.node).value === 'up'
+    peerStateOf(replica.node, primary.node).value === 'up'
   );
 }
 
 /** Reports on every replica at a given time, in scenario order. */
 export function replicaReportsAt(plan: Plan, world: World, at: Instant): readonly ReplicaReport[] {
+  if (world.sqlServers.length === 0) return [];
   const readContext = { plan, world, at };
-  const hasPrimary = isPrimaryOnline(readContext).holds;
+  const { branch } = world.kept;
   return listReplicas(readContext).map((replica) => {
     const { sql, node } = replica;
-    const isPrimary = hasPrimary && sql.id === world.primary.value;
+    const hasPrimary = isPrimaryOnline(replica).holds;
+    const primary = getPrimaryReplica(replica);
+    const isPrimary = hasPrimary && sql === primary.sql;
+    const shared = commitsSharedWith(replica, branch);
     const isSecondary =
       isServiceResponsive(node) && (hasPrimary || isLossOfPrimaryUnnoticed(replica));
     const isSilent = sql.session.value === 'open' && hasSessionDeadline(sql);
@@ -85,13 +107,25 @@ export function replicaReportsAt(plan: Plan, world: World, at: Instant): readonl
       node: node.id,
       role: isPrimary ? 'primary' : isSecondary ? 'secondary' : 'resolving',
       process: processOf(replica),
-      mode: sql.commits,
+      primary: primary.node.id,
+      isSuperseded: sql.branch !== branch,
+      canCommit: isPrimary && canConfirmCommits(replica).holds,
+      mode: isSynchronousPair(replica) ? 'synchronous' : 'asynchronous',
       state: stateOf(sql, isPrimary),
-      commitsBehind: missingCommitsOf(replica),
+      commitsBehind:
+        sql.branch === branch
+          ? missingCommitsOf(replica)
+          : confirmedCommitCount(readContext, branch) - shared,
+      ownCommits: newestCommitOf(replica) - shared,
       newestCommit: newestCommitOf(replica),
       sessionEndsIn: isSilent ? Math.max(0, sql.sessionEndsAt - at) : null,
     };
   });
+}
+
+/** Counts the commits that a superseded primary has confirmed, but that are not yet counted as lost. */
+export function supersededCommitsAt(plan: Plan, world: World, at: Instant): number {
+  return commitsOutside({ plan, world, at }, world.kept.branch) - world.kept.lostCommits;
 }
 
 /** The status of one SQL Server or cluster timeout, such as the lease or the health check. */
@@ -104,6 +138,8 @@ export interface TimeoutReport {
   readonly expiredAt: Instant | null;
   /** True if the component that enforces the timeout is responsive. */
   readonly isEnforced: boolean;
+  /** For the session timeout, the node of the secondary replica whose session it describes. */
+  readonly peer?: string | undefined;
 }
 
 /**
@@ -136,17 +172,20 @@ export function timeoutReportsAt(
   plan: Plan,
   world: World,
   at: Instant,
-  node = getPrimaryReplica({ plan, world }).node.id,
+  node = '',
 ): readonly TimeoutReport[] {
   const readContext = { plan, world };
-  const replica = replicaOnNode(readContext, node) ?? getPrimaryReplica(readContext);
+  const replica =
+    replicaOnNode(readContext, node) ?? primaryOfBranch(readContext, world.kept.branch);
   const { sql } = replica;
   const { parameters } = plan.scenario;
   const isNodeResponsive = replica.node.system.value !== 'hung';
   const others = listReplicas(readContext).filter((other) => other.sql !== sql);
-  const sessionPeer = (
-    others.find((other) => hasSessionDeadline(other.sql)) ?? getSecondaryReplicas(readContext)[0]
-  )?.sql;
+  const silent = others.filter((other) => hasSessionDeadline(other.sql));
+  const peer =
+    silent.find((other) => other.sql.session.value === 'open') ??
+    silent[0] ??
+    getSecondaryReplicas(replica)[0];
   const timeoutReport = (
     id: TimeoutReport['id'],
     timeoutMs: Milliseconds,
@@ -167,12 +206,15 @@ export function timeoutReportsAt(
       sql.leaseEndsAt,
       isNodeResponsive,
     ),
-    timeoutReport(
-      'session',
-      parameters.sessionTimeout,
-      sessionPeer && hasSessionDeadline(sessionPeer) ? sessionPeer.sessionEndsAt : null,
-      others.some((other) => isReplicaResponsive(other).holds),
-    ),
+    {
+      ...timeoutReport(
+        'session',
+        parameters.sessionTimeout,
+        peer && hasSessionDeadline(peer.sql) ? peer.sql.sessionEndsAt : null,
+        others.some((other) => isReplicaResponsive(other).holds),
+      ),
+      peer: peer?.node.id,
+    },
     timeoutReport('heartbeat', heartbeat.length, heartbeat.endsAt, true),
     timeoutReport('health', parameters.healthCheckTimeout, sql.healthEndsAt, isNodeResponsive),
   ];

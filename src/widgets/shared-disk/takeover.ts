@@ -18,7 +18,7 @@ function simulateArbitration(scenario: Scenario, failure: TakeoverFailure): Shar
 function simulateVote(scenario: Scenario, failure: TakeoverFailure): SharedDiskState {
   const run = runOf(scenario, CCR_ACTIONS[failure]);
   const { owner, service, witness } = run.frameAt(run.end);
-  const { total } = quorumThreshold(run.worldAt(run.end));
+  const { total } = quorumThreshold(run.worldAt(run.end).voters.value);
   const votes = { total, witnessHolder: witness?.lockingNode ?? null };
   return { failure, writers: service === 'online' ? [owner] : [], votes };
 }

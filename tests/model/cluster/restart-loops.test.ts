@@ -29,7 +29,7 @@ test('after quorum is forced on both sides, the other nodes end up in the cluste
   ).toEqual(['NODE2', 'NODE3', 'NODE4']);
 });
 
-test('DAG members that have evicted each other do not count each other’s votes', () => {
+test('of two DAG members that have evicted each other, the later switchover’s keeps running', () => {
   expect(
     finalMembers(
       'dag',
@@ -39,7 +39,7 @@ test('DAG members that have evicted each other do not count each other’s votes
       '340s force-quorum MBX2',
       '400s mend network',
     ),
-  ).toEqual([]);
+  ).toEqual(['MBX2']);
 });
 
 test('the vote of a node whose cluster service cannot log on does not count', () => {

@@ -54,7 +54,7 @@ test('during a split-brain, each side lists the resources in the same order, eve
 
 test('when a node with forced quorum loses a disk, the disk resource fails only on that side of the split-brain (Microsoft KB 309186)', () => {
   const run = cluster({ profile: 'windows-server-2008', publicRole: 'client' })
-    .do('0s stop-cluster-service NODE2', '0s take-offline EXMBX')
+    .do('0s stop-cluster-service NODE2', '1s take-offline EXMBX')
     .do('30s cut private', '1m force-quorum NODE2')
     .at('5m', 'fail E')
     .run();

@@ -56,7 +56,7 @@ describe('availability groups', () => {
   test.each([
     [['0s suspend-copy SQL2.sql']],
     [['0s suspend-copy SQL2.sql', '15s resume-copy SQL2.sql']],
-    [['0s hang SQL2', '1s suspend-copy SQL2.sql']],
+    [['0s hang SQL2.sql', '1s suspend-copy SQL2.sql']],
   ])('no session timeout runs or expires after %j', (lines) => {
     expect(sessionDialAfter(lines, 15)).toMatchObject({ remainingFraction: 1 });
   });

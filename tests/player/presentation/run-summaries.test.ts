@@ -96,17 +96,3 @@ test.each([
 test('filling a log disk names the server if two servers use the same drive letter', () => {
   expect(runOf('ccr', '0s fill L-2 160kB').timeline.captions[0]?.text).toContain('disk L on NODE2');
 });
-
-test('the simulation states that an asynchronous primary is assumed to change its mode', () => {
-  const run = runOf(
-    'ag-three-replicas',
-    '0s crash SQL1.sql',
-    '0s crash SQL2.sql',
-    '5m force-failover SQL3.sql',
-    '6m start-service SQL1.sql',
-    '7m resume-copy SQL1.sql',
-  );
-  expect(run.timeline.captions.at(-1)?.why).toContain(
-    'switched the current primary replica, SQL3, to synchronous commit',
-  );
-});

@@ -57,7 +57,12 @@ test('a forced failover’s loss is counted once, and stays after the old primar
     ['only-here', null],
     ['lost', 50],
   ]);
-  expect(bracketsAt('2h')).toEqual([null, null, ['lost', 50]]);
+  // The new primary is asynchronous, so its newest commits are always on their way.
+  expect(bracketsAt('2h')).toEqual([
+    ['in-transit', null],
+    ['in-transit', null],
+    ['lost', 50],
+  ]);
 });
 
 test('a copy that stops keeps its height while the others rise', () => {

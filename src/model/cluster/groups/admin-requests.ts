@@ -1,4 +1,4 @@
-import { getById, getOrThrow } from '#helpers';
+import { getOrThrow } from '#helpers';
 import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
 import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import { atSentenceStart, inSentence } from '../../core/wording/names.ts';
@@ -111,7 +111,8 @@ export function startPlannedGroupMove(
   group: ResolvedResourceGroup,
   to: string | null,
 ): Refusal | null {
-  const groupContext = groupContextForAdminRequest(context, group);
+  const named = context.world.nodes.find(({ id }) => id === to);
+  const groupContext = groupContextForAdminRequest(context, group, named);
   const { state, owner: from } = groupContext;
   const others = context.world.nodes.filter((node) => node !== from);
   const noTargetRefusal = createRefusal(
@@ -130,7 +131,7 @@ export function startPlannedGroupMove(
   if (refusal) return paused ? pausedTargetRefusal(paused) : refusal;
   const bestOwner = chooseNextGroupOwner(groupContext, 'best-possible');
   const defaultTarget = others.length === 1 ? (others[0] ?? null) : bestOwner.value;
-  const target = to === null ? defaultTarget : getById(context.world.nodes, to);
+  const target = named ?? defaultTarget;
   if (target === null) return noTargetRefusal;
   const targetRejection = targetRefusal(groupContext, target);
   if (targetRejection) return targetRejection;
@@ -187,11 +188,11 @@ function bringOnlineRefusal(
 }
 
 /** Brings online an offline or failed group, or a resource and its dependencies. */
-export function bringOnline(context: RunContext, part: string): Refusal | null {
+export function bringOnline(context: RunContext, part: string, node?: Node): Refusal | null {
   const { plan } = context;
   const resource = plan.resources[part];
   const group = resource?.group ?? getOrThrow(plan.groups, part);
-  const groupContext = groupContextForAdminRequest(context, group);
+  const groupContext = groupContextForAdminRequest(context, group, node);
   const refusal = ownerNotReadyRefusal(groupContext);
   if (refusal) return refusal;
   const { state, partitionState, owner } = groupContext;

@@ -4,7 +4,7 @@ import type { EventReason } from '../../core/kernel/rule.ts';
 import type { ResolvedResourceGroup, ResolvedResource } from '../../core/scenario/group-plan.ts';
 import type { ReadContext, Node, RunContext } from '../../subsystem.ts';
 import { groupTaskHandler, resourceTaskHandler, type TaskHandler } from '../../handlers.ts';
-import { isServiceResponsive } from '../membership/members.ts';
+import { isResponsivePartitionMember, isServiceResponsive } from '../membership/members.ts';
 import { getGroupState, ownerOf, partitionOf, getResourceState } from '../partition.ts';
 import type { ClusterGroup, ClusterResource, Partition } from '../state.ts';
 
@@ -90,7 +90,7 @@ export const resourceContextTaskHandler = (
   );
 
 /** Returns a group's state as seen by each side of a split cluster, by partition number. */
-function groupInAllPartitions<Context extends ReadContext>(
+export function groupInAllPartitions<Context extends ReadContext>(
   context: Context,
   group: ResolvedResourceGroup,
 ): readonly GroupContext<Context>[] {
@@ -135,15 +135,21 @@ export function groupContextInRunningPartition<Context extends ReadContext>(
   return active ?? (groupContexts[0] as GroupContext<Context>);
 }
 
-/** Returns the view of a group that administrators act on: the first whose owner responds. */
+/**
+ * Returns the view of a group that administrators act on: that of the member that the request names,
+ * or else the first whose owner responds.
+ */
 export function groupContextForAdminRequest<Context extends ReadContext>(
   context: Context,
   group: ResolvedResourceGroup,
+  node?: Node,
 ): GroupContext<Context> {
+  if (node && isServiceResponsive(node)) return getGroupContext(context, group, node.partition);
   const groupContexts = groupInAllPartitions(context, group);
   return (
-    groupContexts.find(({ owner }) => isServiceResponsive(owner)) ??
-    (groupContexts[0] as GroupContext<Context>)
+    groupContexts.find(({ owner, partitionIndex }) =>
+      isResponsivePartitionMember(owner, partitionIndex),
+    ) ?? (groupContexts[0] as GroupContext<Context>)
   );
 }
 

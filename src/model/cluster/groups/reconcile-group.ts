@@ -30,6 +30,7 @@ import {
   restartThresholdOf,
 } from '../properties/read.ts';
 import {
+  groupInAllPartitions,
   scheduleGroupReconcile,
   setGroupOwner,
   resourceContextOf,
@@ -376,6 +377,6 @@ function completeMove(groupContext: GroupContext): void {
 /** Re-evaluates each moving group, in case its target node has become reachable. */
 export function recheckGroupMoves(context: RunContext): void {
   for (const group of context.plan.allGroups)
-    if (getGroupState(context.world, group).movingTo.value !== null)
-      context.schedule(context.at, 'group-reconcile', group);
+    for (const groupContext of groupInAllPartitions(context, group))
+      if (groupContext.state.movingTo.value !== null) scheduleGroupReconcile(groupContext);
 }

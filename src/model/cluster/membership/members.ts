@@ -6,7 +6,7 @@ import {
   CONDITION_NOT_MET,
   type ConditionResult,
 } from '../../core/kernel/rule.ts';
-import type { Node, RunContext, Tasks } from '../../subsystem.ts';
+import type { Node, ReadContext, RunContext, Tasks } from '../../subsystem.ts';
 import { canServicesCommunicate } from './heartbeat-delivery.ts';
 
 /** True if the cluster service is running and the operating system is not hung. */
@@ -59,7 +59,7 @@ export function canReachAllMembers(context: RunContext, node: Node): boolean {
 }
 
 /** Returns the nodes on one side of a split cluster whose cluster service is responding. */
-export function getResponsiveMembers({ world }: RunContext, partition: number): readonly Node[] {
+export function getResponsiveMembers({ world }: ReadContext, partition: number): readonly Node[] {
   return world.nodes.filter((node) => isResponsivePartitionMember(node, partition));
 }
 

@@ -1,6 +1,7 @@
 import {
   anyOf,
   causeIdsOf,
+  conditionResultFromEvent,
   every,
   checkStateHasValue,
   CONDITION_NOT_MET,
@@ -21,6 +22,7 @@ import {
 } from './members.ts';
 import { stopClusterServices } from './stop-service.ts';
 import type { StopReason } from './stop-reasons.ts';
+import { nodeWithNewestPartition, partitionOf } from '../partition.ts';
 
 /** A rule that stops a node's cluster service when it hears a heartbeat from a non-member. */
 interface NonMemberPolicy {
@@ -34,16 +36,20 @@ interface NonMemberPolicy {
 }
 
 /**
- * A partition with normal quorum stops when it receives a heartbeat from a node with forced quorum,
+ * A partition with normal quorum stops when it receives a heartbeat from one whose quorum was forced,
  * because the forced configuration takes precedence (KB 947713). This is documented for later
  * Windows versions (event 5396) and assumed here.
  */
 const yieldToForcedNode: NonMemberPolicy = {
   reason: 'forced-elsewhere',
-  mustStop: (context, node, other) =>
-    node.partition === other.partition || isInForcedCluster(context, node).holds
-      ? CONDITION_NOT_MET
-      : isInForcedCluster(context, other),
+  mustStop(context, node, other) {
+    if (node.partition === other.partition || isInForcedCluster(context, node).holds)
+      return CONDITION_NOT_MET;
+    const forced = isInForcedCluster(context, other);
+    const isNewer = nodeWithNewestPartition(context.world, [node, other]) === other;
+    const { forcedEventId } = partitionOf(context.world, other.partition);
+    return forced.holds ? forced : conditionResultFromEvent(isNewer, forcedEventId);
+  },
   links: heartbeatLinksBetweenNodes,
   nodesToStop: membershipViewOfNode,
 };

@@ -122,7 +122,6 @@ export function initialiseClusterService(
 ): void {
   node.service = { value: service, cause };
   context.cancel('service-start-due', node);
-  node.partition = 0;
   node.leader = node.id;
   for (const peer of otherNodesOf(context, node)) {
     setPeerState(node, peer, 'down', cause);

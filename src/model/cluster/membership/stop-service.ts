@@ -11,7 +11,7 @@ import { stopAllReservationRenewals } from '../disks/reservations.ts';
 import { stopNodeGroupsAbruptly } from '../groups/resource-lifecycle.ts';
 import { clearWitnessFailureIfClusterDown } from '../quorum/failed-share-witness.ts';
 import { clearFixQuorumMode } from '../quorum/forced-quorum-state.ts';
-import { makeForcedQuorumPartitionPrimary } from '../quorum/forced-quorum-partitions.ts';
+import { promoteRunningPartition } from '../quorum/forced-quorum-partitions.ts';
 import { stopAllHeartbeatMonitoring } from './heartbeats.ts';
 import { isServiceResponsive } from './members.ts';
 import type { ServiceStopTrigger, StopReason } from './stop-reasons.ts';
@@ -102,8 +102,8 @@ export function cleanUpStoppedService(context: RunContext, node: Node, cause: Ev
   if (world.witnessLostBy === node.id) world.witnessLostBy = null;
   if (node.reservationKey.value === 'registered') node.reservationKey = { value: 'none', cause };
   clearFixQuorumMode(context);
-  clearWitnessFailureIfClusterDown(context, cause);
-  makeForcedQuorumPartitionPrimary(context, node.partition, cause);
+  clearWitnessFailureIfClusterDown(context, node, cause);
+  promoteRunningPartition(context, cause);
 }
 
 /** A standalone server needs no quorum, so it starts its resources as soon as it has booted. */

@@ -39,13 +39,13 @@ import {
 } from '../membership/members.ts';
 import { stopClusterServices } from '../membership/stop-service.ts';
 import { getGroupState } from '../partition.ts';
-import { separateFromForcedQuorumPartition } from './forced-quorum-partitions.ts';
 import { otherAvailableMembers, type QuorumStrategy, type WitnessProtocol } from './strategy.ts';
 import {
   assignQuorumDisk,
   completeQuorumDecision,
   cancelQuorumGroupMove,
 } from './complete-quorum-decision.ts';
+import { adoptPartition } from './forced-quorum-partitions.ts';
 
 const REACHES_DISK_CONDITION = 'the node can reach the quorum disk';
 
@@ -310,7 +310,9 @@ export const diskOnlyQuorum: QuorumStrategy = {
   beginDecision: beginArbitration,
   formRule,
   form(context, node, cause) {
-    separateFromForcedQuorumPartition(context, node, cause);
+    // The quorum disk has the main configuration, unless a node with forced quorum is using it.
+    const isForced = context.world.nodes.some(({ forced, partition }) => forced && partition === 0);
+    adoptPartition(context, node, isForced ? node.partition : 0, cause);
     beginArbitration(context, node, [node], [cause]);
   },
   memberLeft(context, left, cause) {

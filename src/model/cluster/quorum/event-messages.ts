@@ -27,6 +27,7 @@ import { usesFixQuorumSwitch } from './forced-quorum-state.ts';
 import { describeWitnessLockEffect } from './file-share-witness.ts';
 import { remoteWitnessTypeOf } from '../../core/witnesses/index.ts';
 import { you } from '../../core/wording/reader-actions.ts';
+import { ALTERNATE_WITNESS } from './alternate-witness.ts';
 
 interface QuorumEvents {
   /** A set of connected nodes counts its quorum votes (majority quorum models only). */
@@ -37,7 +38,7 @@ interface QuorumEvents {
     of: number;
     needed: number;
     /** Says whether the witness's vote is needed, and whether the witness is known to be lost. */
-    witness: 'not-needed' | 'needed' | 'lost' | 'none';
+    witness: 'not-needed' | 'needed' | 'lost' | 'alternate' | 'none';
   };
   /** Dynamic quorum has recalculated the votes. `nodes` and `voters` hold space-separated IDs. */
   'votes-counted-again': { nodes: string; voters: string };
@@ -129,6 +130,7 @@ function describeWitnessChange(
 }
 
 function voterName(plan: Plan, id: string): string {
+  if (id === ALTERNATE_WITNESS) return `the ${id}`;
   return plan.nodes.includes(id) ? id : quorumResourceName(plan, id);
 }
 
@@ -222,6 +224,8 @@ function votesReason({ node, votes, needed, witness }: EventPayloads['votes-coun
   const requirement = `Quorum requires ${describeCount(needed, 'vote')}`;
   if (witness === 'needed')
     return `${requirement}, so ${node} can get quorum only with the witness’s vote.`;
+  if (witness === 'alternate' && votes >= needed)
+    return `${node} has quorum. One of its votes is the alternate witness’s.`;
   if (witness === 'lost')
     return `${requirement}. ${node} needs the witness’s vote, but the witness was unavailable at the last check.`;
   return votes < needed
@@ -388,12 +392,12 @@ export const quorumEventMessages = {
         ? {
             ...you('perform', `a datacentre switchover to ${values.node}`),
             headline: byAdministrator('performs a datacentre switchover'),
-            why: 'A datacentre switchover gives the remaining members quorum without the missing ones. It can cause split-brain if any unreachable members are still running.',
+            why: 'A datacentre switchover evicts the missing members, so that the remaining ones have quorum. It can cause split-brain if any evicted members are still running, or start again.',
           }
         : {
             ...you('force', `quorum on ${values.node}`),
             headline: byAdministrator(`forces quorum on ${values.node}`),
-            why: `${forcedReason(values, plan)} Forcing quorum can cause split-brain if any unreachable nodes are still running.`,
+            why: `${forcedReason(values, plan)} Forcing quorum can cause split-brain if any unreachable nodes are still running, or start again.`,
           },
   },
 } satisfies EventMessagesByKind<keyof QuorumEvents>;

@@ -4,9 +4,10 @@ import { firstTickAtOrAfter, type Instant } from '../../core/kernel/instant.ts';
 import { checkStateHasValue, type ConditionResult } from '../../core/kernel/rule.ts';
 import { getQuorumConfig, type Plan } from '../../core/scenario/plan.ts';
 import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';
-import type { ReadContext, Node, RunContext, World } from '../../subsystem.ts';
-import { getGroupState } from '../partition.ts';
+import type { ReadContext, Node, RunContext } from '../../subsystem.ts';
+import { getGroupState, partitionOf, partitionOfNodes } from '../partition.ts';
 import { usesRemoteWitness } from '../../core/witnesses/index.ts';
+import type { Partition } from '../state.ts';
 
 /**
  * True if the file share witness is a core cluster resource, which can be left failed. Windows
@@ -24,8 +25,11 @@ export function nodeMonitoringShareWitness({ plan, world }: ReadContext): Node |
 }
 
 /** Returns the next retry time of a failed file share witness, or null if it has not failed. */
-export function nextWitnessRetryTime(plan: Plan, world: World, from: Instant): Instant | null {
-  const { witnessState, witnessStateAt } = world;
+export function nextWitnessRetryTime(
+  plan: Plan,
+  { witnessState, witnessStateAt }: Partition,
+  from: Instant,
+): Instant | null {
   if (witnessState.value !== 'failed') return null;
   const period = plan.scenario.parameters.witnessRetryPeriod;
   const base = witnessStateAt + period;
@@ -33,19 +37,29 @@ export function nextWitnessRetryTime(plan: Plan, world: World, from: Instant): I
 }
 
 /** Holds if the witness resource has failed. It then has no vote, even if it is reachable. */
-export function isWitnessResourceFailed({ world }: Pick<RunContext, 'world'>): ConditionResult {
-  return checkStateHasValue(world.witnessState, 'failed');
+export function isWitnessResourceFailed(
+  { world }: ReadContext,
+  nodes: readonly Node[],
+): ConditionResult {
+  return checkStateHasValue(partitionOfNodes(world, nodes).witnessState, 'failed');
 }
 
 /**
  * Clears the witness's failed state once no member is running, so that a newly formed cluster tries
  * the file share again (assumption). A frozen node does not count as running.
  */
-export function clearWitnessFailureIfClusterDown({ world }: RunContext, cause: EventId): void {
+export function clearWitnessFailureIfClusterDown(
+  context: RunContext,
+  node: Node,
+  cause: EventId,
+): void {
+  const { world } = context;
   const hasRunningMember = world.nodes.some(
-    ({ service, system }) =>
-      system.value !== 'hung' && (service.value === 'running' || service.value === 'hung'),
+    ({ service, system, partition }) =>
+      partition === node.partition &&
+      system.value !== 'hung' &&
+      (service.value === 'running' || service.value === 'hung'),
   );
-  if (isWitnessResourceFailed({ world }).holds && !hasRunningMember)
-    world.witnessState = { value: 'there', cause };
+  if (isWitnessResourceFailed(context, [node]).holds && !hasRunningMember)
+    partitionOf(world, node.partition).witnessState = { value: 'there', cause };
 }

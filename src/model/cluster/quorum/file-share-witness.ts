@@ -113,7 +113,7 @@ function obstacleFor(
   node: Node,
   isAttemptingLock: boolean,
 ): ShareObstacle | null {
-  const failed = isWitnessResourceFailed(context);
+  const failed = isWitnessResourceFailed(context, [node]);
   if (failed.holds) return { reason: 'failed', result: failed };
   const reach = canReachWitness(context.plan, context.world, node);
   const lockedByOther = isLockedByAnotherNode(context, node);
@@ -273,7 +273,7 @@ export const shareWitnessProtocol: WitnessProtocol = {
     every(
       canReachWitness(context.plan, context.world, node),
       not(isLockedByAnotherNode(context, node)),
-      not(isWitnessResourceFailed(context)),
+      not(isWitnessResourceFailed(context, [node])),
     ),
   holder: ({ world }) => world.witnessHolder,
   arbitratesEachTime: false,

@@ -47,7 +47,7 @@ function refusalFor({ id, system, service }: Node, isDag: boolean): Refusal | nu
 
 /**
  * Starts a node without quorum (/fixquorum or /forcequorum on Windows Server 2003, a forced start
- * on 2008). If other nodes are running, this creates two independent partitions. Any other listed
+ * on 2008). The node starts a new partition, of which absent nodes know nothing. Any other listed
  * nodes are started and join it. On Windows Server 2003, they share one node list (cc780798).
  */
 export function forceQuorum(
@@ -66,7 +66,6 @@ export function forceQuorum(
       'forced-alone',
       'You can force quorum on only one node, because this cluster uses a quorum disk. The /fixquorum switch starts the cluster on that node and prevents other nodes from joining.',
     );
-  const isClusterDown = world.nodes.every((other) => other.service.value === 'stopped');
   const actionReason = eventReasonForUserAction(
     node.service,
     node.system,
@@ -84,11 +83,7 @@ export function forceQuorum(
   for (const other of others) other.restartBase = context.at;
   node.forced = true;
   node.forcedWith = otherIds;
-  if (!isClusterDown) {
-    moveNodeToNewPartition(context, node, cause);
-    for (const group of plan.allGroups)
-      context.schedule(context.at, 'group-reconcile', group, node.partition);
-  }
+  moveNodeToNewPartition(context, node, cause);
   holdAvailabilityGroupsOffline(context, node, cause);
   completeQuorumDecision(context, node, [node], cause);
   applyFixQuorumMode(context, node, cause);

@@ -22,7 +22,7 @@ import { otherNodesOf } from '../membership/members.ts';
 import { canServicesCommunicate } from '../membership/heartbeat-delivery.ts';
 import { hasCurrentConfiguration } from './outdated-configuration.ts';
 import { isMajority } from './vote-arithmetic.ts';
-import { getWitnessProtocol } from './witnesses.ts';
+import { witnessProtocolOf } from './witnesses.ts';
 
 /*
  * Nodes that are waiting to start their cluster service can form a cluster together. Their votes
@@ -42,6 +42,7 @@ function isReadyToFormWith(context: RunContext, node: Node, other: Node): Condit
     canServicesCommunicate(context, node, other),
     canLogOn(context.world, other.id, other.id),
     not(isNodeEvictedByPeer(other, node)),
+    not(isNodeEvictedByPeer(node, other)),
     not(mustJoinForcedCluster(context, other)),
   );
 }
@@ -59,7 +60,7 @@ export function hasVotesToFormCluster(context: RunContext, node: Node): Conditio
   const peerChecks = otherNodesOf(context, node).map((other) =>
     isReadyToFormWith(context, node, other),
   );
-  const witnessVote = getWitnessProtocol(context)?.votesFor(context, node);
+  const witnessVote = witnessProtocolOf(context, [node])?.votesFor(context, node);
   const hasMajority = isMajority(
     context,
     [node, ...peersReadyToFormCluster(context, node)],

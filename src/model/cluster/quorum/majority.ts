@@ -10,7 +10,7 @@ import {
 } from '../membership/members.ts';
 import { takeoverDelayOf } from '../membership/takeover-delay.ts';
 import { hasForcedQuorum } from './forced-quorum-state.ts';
-import { separateFromForcedQuorumPartition } from './forced-quorum-partitions.ts';
+import { adoptPartition } from './forced-quorum-partitions.ts';
 import { otherAvailableMembers, type QuorumStrategy } from './strategy.ts';
 import { completeQuorumDecision } from './complete-quorum-decision.ts';
 import { recheckShareAfterHang } from './share-witness-check.ts';
@@ -27,7 +27,9 @@ import {
   causeEventsOfAbsentNodes,
   waitForMinorityToStop,
 } from './votes.ts';
-import { getWitnessProtocol } from './witnesses.ts';
+import { witnessProtocolOf } from './witnesses.ts';
+import { nodeWithNewestPartition } from '../partition.ts';
+import { canServicesCommunicate } from '../membership/heartbeat-delivery.ts';
 
 /** True if the node leads a quorum decision that has counted the votes but is not yet final. */
 function isSettlingVotes({ membershipStage, leader, id }: Node): boolean {
@@ -41,6 +43,7 @@ function recountAfterDeparture(context: RunContext, departedNode: Node, cause: E
   for (const leader of getResponsiveMembers(context, departedNode.partition).filter(
     isSettlingVotes,
   )) {
+    if (!canServicesCommunicate(context, departedNode, leader).holds) continue;
     const members = regroupParticipantsOf(context, leader);
     const isArbitrating = leader.membershipStage.value !== 'counting';
     const hasMajority = isMajority(context, members, isArbitrating);
@@ -53,9 +56,10 @@ function recountAfterDeparture(context: RunContext, departedNode: Node, cause: E
 /** Forms the cluster, after arbitrating for a disk witness or for a needed file share vote. */
 function formMajorityCluster(context: RunContext, node: Node, cause: EventId): void {
   const { plan, world } = context;
-  separateFromForcedQuorumPartition(context, node, cause);
-  const readyPeers = peersReadyToFormCluster(context, node);
-  const formingNodes = [node, ...readyPeers];
+  const formingNodes = [node, ...peersReadyToFormCluster(context, node)];
+  const { partition, evicted } = nodeWithNewestPartition(world, formingNodes) ?? node;
+  node.evicted = evicted;
+  adoptPartition(context, node, partition, cause);
   const hasMajority = isMajority(context, formingNodes);
   const because = causeIdsOf(cause, hasVotesToFormCluster(context, node));
   const countEventId = recordVoteCount(
@@ -65,7 +69,7 @@ function formMajorityCluster(context: RunContext, node: Node, cause: EventId): v
     hasMajority ? 'not-needed' : 'needed',
     because,
   );
-  const witness = getWitnessProtocol(context);
+  const witness = witnessProtocolOf(context, [node]);
   if (witness?.arbitratesEachTime) {
     const disk = getQuorumDiskState(context);
     if (canReachDisk(plan, world, node, disk).holds)
@@ -98,7 +102,7 @@ export const majorityQuorum: QuorumStrategy = {
     const [leader] = members;
     if (!leader) return;
     const lacksMajority = !isMajority(context, members);
-    const mustArbitrate = lacksMajority && getWitnessProtocol(context)?.arbitratesEachTime;
+    const mustArbitrate = lacksMajority && witnessProtocolOf(context, members)?.arbitratesEachTime;
     if (!mustArbitrate && hasQuorumVotes(context, members))
       completeQuorumDecision(context, leader, members, cause);
     else

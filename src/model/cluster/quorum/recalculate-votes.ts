@@ -11,6 +11,8 @@ import { usesDynamicQuorum, dynamicQuorumVoters, nodesWithAssignedVote } from '.
 import { hasForcedQuorum } from './forced-quorum-state.ts';
 import { needsWitnessVoteForMajority } from './vote-arithmetic.ts';
 import { hasQuorumVotes } from './votes.ts';
+import { partitionOf } from '../partition.ts';
+import { ALTERNATE_WITNESS, usesAlternateWitness } from './alternate-witness.ts';
 
 /**
  * Recalculates the votes (dynamic quorum) of a partition that has quorum and a stable membership.
@@ -29,11 +31,13 @@ export function recalculateVotes(context: RunContext, node: Node, leaving?: Node
   }
   const staying = members.filter((member) => member !== leaving).map(({ id }) => id);
   const nodes = nodesWithAssignedVote(plan, staying);
-  const { voters, witnessState } = world;
+  const partition = partitionOf(world, node.partition);
+  const { voters, witnessState } = partition;
   // Members that depend on the witness's vote have just locked it, even if no check has noticed its return.
   const hasWitness =
     witnessState.value === 'there' || needsWitnessVoteForMajority(context, members);
-  const witness = hasWitness ? getQuorumConfig(plan).witness : null;
+  const ownWitness = hasWitness ? getQuorumConfig(plan).witness : null;
+  const witness = usesAlternateWitness(world, members) ? ALTERNATE_WITNESS : ownWitness;
   // Keep the votes as they are if one node and a witness remain: they hold two of three votes.
   if (nodes.length === 0 || (nodes.length === 1 && witness !== null)) return;
   const newVoters = dynamicQuorumVoters(plan, nodes, witness);
@@ -51,5 +55,5 @@ export function recalculateVotes(context: RunContext, node: Node, leaving?: Node
         { nodes: nodes.join(' '), voters: newVoters.join(' ') },
         reason,
       );
-  world.voters = { value: newVoters, cause };
+  partition.voters = { value: newVoters, cause };
 }

@@ -15,8 +15,14 @@ import { usesRemoteWitness } from '../../core/witnesses/index.ts';
 import { scheduleVoteRecalculation } from './dynamic-quorum.ts';
 import { isWitnessAClusterResource } from './failed-share-witness.ts';
 import { hasForcedQuorum } from './forced-quorum-state.ts';
-import { lockShare, shareWitnessCheckSchedule } from './file-share-witness.ts';
+import {
+  lockShare,
+  shareWitnessCheckSchedule,
+  shareWitnessProtocol,
+} from './file-share-witness.ts';
 import { needsWitnessVoteForMajority } from './vote-arithmetic.ts';
+import { nodesJoining } from '../membership/joining.ts';
+import { partitionOf } from '../partition.ts';
 
 /** Schedules the check that detects the loss or return of a file share witness whose vote is needed. */
 export function recheckShareWitness(context: RunContext): void {
@@ -54,7 +60,7 @@ function lacksRequiredShare(context: RunContext, node: Node): boolean {
   const { membershipStage } = node;
   const members = membershipViewOfNode(context, node);
   const { value: holder } = context.world.witnessHolder;
-  const joining = context.world.nodes.filter((node) => node.service.value === 'joining');
+  const joining = nodesJoining(context, node);
   const isHeldByMember = members.some(({ id }) => id === holder);
   return (
     isServiceResponsive(node) &&
@@ -67,9 +73,7 @@ function lacksRequiredShare(context: RunContext, node: Node): boolean {
 
 /**
  * True if the share's vote would give the node's forced cluster a majority, which ends forced quorum
- * from Windows Server 2008 (dd197500). The model assumes two exceptions. A cluster stays forced
- * while a non-member is running, so that its configuration still wins when the two meet. It also
- * stays forced while DAG members are evicted, because the voters still include the old site.
+ * from Windows Server 2008 (dd197500).
  */
 function canEndForcedQuorum(context: RunContext, node: Node): boolean {
   const { plan, world } = context;
@@ -79,14 +83,10 @@ function canEndForcedQuorum(context: RunContext, node: Node): boolean {
     isServiceResponsive(node) &&
     hasForcedQuorum(members) &&
     needsWitnessVoteForMajority(context, members) &&
-    world.witnessState.value === 'there' &&
-    canReachWitness(plan, world, node).holds &&
+    partitionOf(world, node.partition).witnessState.value === 'there' &&
+    shareWitnessProtocol.votesFor(context, node).holds &&
     canReachAllMembers(context, node) &&
-    world.nodes.every((peer) =>
-      members.includes(peer)
-        ? peer.membershipStage.value === 'settled' && peer.evicted.value.length === 0
-        : peer.service.value === 'stopped',
-    )
+    members.every(({ membershipStage }) => membershipStage.value === 'settled')
   );
 }
 
@@ -97,7 +97,7 @@ export function checkShareWitness(context: RunContext, node: Node): void {
   const members = membershipViewOfNode(context, node);
   const because = causeIdsOf(
     canReachWitness(plan, world, node),
-    world.witnessState,
+    partitionOf(world, node.partition).witnessState,
     membershipViewCauseIds(node),
     node.system,
     world.nodes.map(({ service }) => service.cause),

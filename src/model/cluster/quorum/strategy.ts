@@ -4,6 +4,7 @@ import type { ConditionResult, Rule } from '../../core/kernel/rule.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import type { ServiceStartContext } from '../membership/joining.ts';
 import { getResponsiveMembers } from '../membership/members.ts';
+import { canServicesCommunicate } from '../membership/heartbeat-delivery.ts';
 
 /**
  * Decides which partition stays online when a cluster splits. The membership code calls this
@@ -51,9 +52,12 @@ export interface WitnessProtocol {
   ) => void;
 }
 
-/** Returns the other responsive cluster nodes that are not in a regroup or quorum decision. */
+/** Returns the members that hear of a node's departure, and are not in a regroup or quorum decision. */
 export function otherAvailableMembers(context: RunContext, departedNode: Node): readonly Node[] {
   return getResponsiveMembers(context, departedNode.partition).filter(
-    (node) => node !== departedNode && node.membershipStage.value === 'settled',
+    (node) =>
+      node !== departedNode &&
+      node.membershipStage.value === 'settled' &&
+      canServicesCommunicate(context, departedNode, node).holds,
   );
 }

@@ -45,12 +45,17 @@ export function keepOfflineUntilActivated(
   context: RunContext,
   { id: cause, values }: EventOf<'group-taken'> | EventOf<'group-moved'>,
 ): void {
+  const { nodes } = context.world;
+  const owner = getById(nodes, values.to);
+  // While two clusters run, `selectReachableCopy` decides between them.
+  if (nodes.some((node) => node.partition !== owner.partition && node.service.value === 'running'))
+    return;
   for (const copyContext of listPassiveCopyContexts(context))
     if (
       copyContext.copy.kind.hostKind === 'cluster' &&
       copyContext.database.group.id === values.group
     )
-      selectCopyOn(copyContext, getById(context.world.nodes, values.to), cause);
+      selectCopyOn(copyContext, owner, cause);
 }
 
 /** True if the cluster will activate the passive copy as soon as the database is due to mount. */

@@ -22,8 +22,9 @@ import {
   restoreRefusal,
   startCopyRestore,
 } from './restore.ts';
-import { databaseCopiesOf, serverHostingCopy, type DatabaseCopy } from './state.ts';
+import { copiesInPartition, serverHostingCopy, type DatabaseCopy } from './state.ts';
 import { activeCopyRefusal, isPassiveCopy } from './passive-copy.ts';
+import { logsLostByMounting } from './copy-selection.ts';
 
 const anyCopyAction = actionHandlerFactory(({ world }) => world.databaseCopies);
 
@@ -37,7 +38,11 @@ const databaseCopyAction = (perform: (context: RunContext, copy: DatabaseCopy) =
 
 function copyButton(
   flags: Pick<ButtonDefinition, 'causesFault' | 'isRepair'>,
-  label: (copyNames: ReturnType<typeof copyNamesOf>, copy: DatabaseCopy) => string,
+  label: (
+    copyNames: ReturnType<typeof copyNamesOf>,
+    copy: DatabaseCopy,
+    buttonContext: ButtonContext,
+  ) => string,
   isAvailable: (copy: DatabaseCopy, buttonContext: ButtonContext) => boolean,
 ): ButtonDefinition {
   return {
@@ -45,6 +50,7 @@ function copyButton(
       label(
         copyNamesOf(buttonContext, databaseCopyOf(buttonContext)),
         databaseCopyOf(buttonContext),
+        buttonContext,
       ),
     ...flags,
     isAvailable: (buttonContext) =>
@@ -72,7 +78,7 @@ const rebuildAction = (
 /** Creates a handler for an action that applies only to passive copies. */
 const passiveCopyAction = (perform: (context: RunContext, copy: DatabaseCopy) => Refusal | null) =>
   databaseCopyAction((context, copy) =>
-    isPassiveCopy(context.world, copy) ? perform(context, copy) : activeCopyRefusal(context, copy),
+    isPassiveCopy(context, copy) ? perform(context, copy) : activeCopyRefusal(context, copy),
   );
 
 const isSuspendedOrBlocked = ({ movement, activation }: DatabaseCopy): boolean =>
@@ -80,11 +86,11 @@ const isSuspendedOrBlocked = ({ movement, activation }: DatabaseCopy): boolean =
 
 /** True if the copy can be mounted only after an administrator accepts the data loss. */
 function awaitsLossAcceptance({ plan, world }: ReadContext, copy: DatabaseCopy): boolean {
-  const isDismountedEverywhere = databaseCopiesOf(world, copy.database).every(
+  const server = serverHostingCopy(world, copy);
+  const isDismountedEverywhere = copiesInPartition(world, copy.database, server.partition).every(
     ({ state }) => state.value === 'passive',
   );
   const { autoDatabaseMountDial } = plan.scenario.parameters;
-  const server = serverHostingCopy(world, copy);
   return (
     isDismountedEverywhere &&
     copy.movement.value === 'on' &&
@@ -151,7 +157,7 @@ export const dagActions: Actions = {
     button: copyButton(
       { causesFault: true },
       ({ database, node }) => `Suspend ${database} on ${node}`,
-      (copy, { world }) => isPassiveCopy(world, copy) && copy.movement.value === 'on',
+      (copy, context) => isPassiveCopy(context, copy) && copy.movement.value === 'on',
     ),
     perform: passiveCopyAction((context, copy) => {
       if (copy.movement.value === 'suspended')
@@ -172,7 +178,7 @@ export const dagActions: Actions = {
     button: copyButton(
       {},
       ({ database }) => `Block activation of ${database}`,
-      (copy, { world }) => isPassiveCopy(world, copy) && copy.activation.value === 'allowed',
+      (copy, context) => isPassiveCopy(context, copy) && copy.activation.value === 'allowed',
     ),
     perform: passiveCopyAction((context, copy) => {
       if (copy.activation.value === 'blocked')
@@ -213,7 +219,7 @@ export const dagActions: Actions = {
     button: copyButton(
       { isRepair: true },
       ({ database, node }) => `Remove ${database} from ${node}`,
-      (copy, { world }) => isPassiveCopy(world, copy),
+      (copy, context) => isPassiveCopy(context, copy),
     ),
     perform: passiveCopyAction((context, copy) => {
       const reason = eventReasonForUserAction(copy.movement, copy.disk);
@@ -231,8 +237,8 @@ export const dagActions: Actions = {
     targetKinds: ['database-copy'],
     button: copyButton(
       { isRepair: true },
-      ({ database }, { missingLogsAtRefusal }) =>
-        `Mount ${database} and accept the loss of ${describeCount(Number(missingLogsAtRefusal), 'log')}`,
+      ({ database }, copy, context) =>
+        `Mount ${database} and accept the loss of ${describeCount(logsLostByMounting(context, copy, Number(copy.missingLogsAtRefusal)), 'log')}`,
       (copy, buttonContext) => awaitsLossAcceptance(buttonContext, copy),
     ),
     perform: databaseCopyAction((context, copy) => {
@@ -242,7 +248,8 @@ export const dagActions: Actions = {
           'not-waiting',
           `This action is not available for ${copyNames.database} on ${copyNames.node}. You can accept data loss only if a copy is missing logs and is otherwise ready to mount.`,
         );
-      const values = { ...copyNames, missing: Number(copy.missingLogsAtRefusal) };
+      const missing = logsLostByMounting(context, copy, Number(copy.missingLogsAtRefusal));
+      const values = { ...copyNames, missing };
       const cause = context.record('loss-accepted', copy.id, values, eventReasonForUserAction());
       startMountingCopy(context, copy, cause);
       return null;

@@ -1,7 +1,6 @@
 import { getById } from '#helpers';
 import { causeIdsOf } from '../../core/kernel/rule.ts';
 import { getResponsiveMembers, isServiceResponsive } from '../../cluster/membership/members.ts';
-import { canReachNode } from '../../hardware/reachability.ts';
 import type { Node, EventOf, RunContext } from '../../subsystem.ts';
 
 /*
@@ -18,28 +17,6 @@ export function resetMountPermission(
   const node = getById(context.world.nodes, values.node);
   if (node.mayMount.value) node.lastMountPermitEventId = node.mayMount.cause;
   node.mayMount = { value: false, cause };
-}
-
-/**
- * Models Restore-DatabaseAvailabilityGroup: the named servers may mount, and unreachable servers
- * are evicted from the cluster (Microsoft, Datacenter switchovers).
- */
-export function grantMountPermissionManually(
-  { plan, world }: RunContext,
-  { id: cause, values }: EventOf<'quorum-forced'>,
-): void {
-  if (world.databaseCopies.length === 0) return;
-  const forcedNode = getById(world.nodes, values.node);
-  const namedIds = [forcedNode.id, ...(values.others?.split(' ') ?? [])];
-  for (const id of namedIds) getById(world.nodes, id).mayMount = { value: true, cause };
-  const evictedNodes = world.nodes.filter(
-    (node) =>
-      !namedIds.includes(node.id) &&
-      (forcedNode.evicted.value.includes(node.id) ||
-        node.system.value !== 'up' ||
-        !canReachNode(plan, world, forcedNode, node).holds),
-  );
-  forcedNode.evicted = { value: evictedNodes.map(({ id }) => id), cause };
 }
 
 function qualifiesToMount(context: RunContext, node: Node): boolean {

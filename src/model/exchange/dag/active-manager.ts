@@ -4,10 +4,10 @@ import { causeIdsOf } from '../../core/kernel/rule.ts';
 import type { EventOf, RunContext } from '../../subsystem.ts';
 import { getResponsiveMembers, isServiceResponsive } from '../../cluster/membership/members.ts';
 import { markNonMembersOutdated } from '../../cluster/quorum/outdated-configuration.ts';
-import { canReachWitness } from '../../hardware/witness-reachability.ts';
 import {
   canMountAutomatically,
   latestActiveServerRecord,
+  logsLostByMounting,
   selectBestCopy,
   type BestCopySelectionResult,
 } from './copy-selection.ts';
@@ -15,6 +15,7 @@ import { discardLostPurge, replayLaggedMailboxDeletion } from './lagged-copy.ts'
 import { fetchLastLogs, remainingReplayTime } from './log-shipping.ts';
 import { recordNoMountableCopy, hasUnreportedMountBlockers } from './mount-obstacles.ts';
 import {
+  copiesInPartition,
   databaseCopiesOf,
   isActiveCopy,
   newestLogAtTime,
@@ -110,11 +111,10 @@ export function activateBestCopy(context: RunContext, database: number, partitio
   const replayMs = remainingReplayTime(context, copy, context.at);
   const source = logSourceOf(context, copy) ?? copy;
   const from = source === copy ? '' : serverHostingCopy(world, source).id;
-  const cause =
-    missingLogs === null
-      ? copy.state.cause
-      : context.record('copy-selected', copy.id, { ...values, replayMs, from, regained }, reason);
-  startMountingCopy(context, copy, cause);
+  if (missingLogs === null) return startMountingCopy(context, copy, copy.state.cause);
+  const missing = logsLostByMounting(context, copy, missingLogs);
+  const selection = { ...values, missing, replayMs, from, regained };
+  startMountingCopy(context, copy, context.record('copy-selected', copy.id, selection, reason));
 }
 
 /**
@@ -122,17 +122,19 @@ export function activateBestCopy(context: RunContext, database: number, partitio
  * updated too, so that an absent node cannot form the cluster with an out-of-date record.
  */
 export function startMountingCopy(context: RunContext, copy: DatabaseCopy, cause: EventId): void {
-  const { plan, world, at, parameters } = context;
-  const members = getResponsiveMembers(context, serverHostingCopy(world, copy).partition);
+  const { world, at, parameters } = context;
+  const { partition } = serverHostingCopy(world, copy);
+  const members = getResponsiveMembers(context, partition);
   if (!isActiveCopy(world, copy)) {
     for (const node of members)
       node.activeServers = node.activeServers.with(copy.database, { value: copy.node, cause });
-    if (members.some((node) => canReachWitness(plan, world, node).holds))
-      markNonMembersOutdated(context, members, cause);
+    markNonMembersOutdated(context, members, cause);
   }
-  for (const databaseCopy of databaseCopiesOf(world, copy.database))
+  for (const databaseCopy of copiesInPartition(world, copy.database, partition))
     databaseCopy.missingLogsAtRefusal = null;
-  for (const node of world.nodes) node.copyObstacles = node.copyObstacles.with(copy.database, '');
+  for (const node of world.nodes)
+    if (node.partition === partition)
+      node.copyObstacles = node.copyObstacles.with(copy.database, '');
   copy.state = { value: 'mounting', cause };
   const duration = parameters.copyMountDuration + remainingReplayTime(context, copy, at);
   context.schedule(at + duration, 'copy-mounts', copy);
@@ -150,7 +152,7 @@ function missedSwitchover(context: RunContext, copy: DatabaseCopy): boolean {
 }
 
 export function finishMountingCopy(context: RunContext, copy: DatabaseCopy): void {
-  const { world, at } = context;
+  const { world } = context;
   if (copy.state.value !== 'mounting') return;
   discardLostPurge(context, copy);
   if (copy.lag > 0) replayLaggedMailboxDeletion(context, copy);
@@ -168,7 +170,6 @@ export function finishMountingCopy(context: RunContext, copy: DatabaseCopy): voi
   const reason = { because: causeIdsOf(copy.state, copy.disk), rule: 'mount-copy' };
   const cause = context.record('copy-mounted', copy.id, values, reason);
   copy.state = { value: 'mounted', cause };
-  copy.logAtMount = newestLogAtTime(context, copy, at);
 }
 
 export function dismountDatabaseCopy(context: RunContext, copy: DatabaseCopy): void {

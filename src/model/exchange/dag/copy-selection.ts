@@ -1,9 +1,11 @@
 import type { ValueWithCause } from '../../core/kernel/value-with-cause.ts';
-import type { Node, RunContext } from '../../subsystem.ts';
-import { peerStateOf } from '../../cluster/membership/members.ts';
+import type { Node, ReadContext, RunContext } from '../../subsystem.ts';
+import { getResponsiveMembers, peerStateOf } from '../../cluster/membership/members.ts';
 import { newestLogAfterFinalCopy, remainingReplayTime } from './log-shipping.ts';
 import {
   databaseCopiesOf,
+  isActiveCopy,
+  isMounted,
   serverHostingCopy,
   newestLogAtTime,
   type DatabaseCopy,
@@ -92,11 +94,11 @@ function inActivationOrder(
 
 export interface BestCopySelectionResult {
   readonly copy: DatabaseCopy;
-  /** The number of logs that mounting this copy would lose. Null if it was already active. */
+  /** The number of logs that the members know this copy to lack. Null if it was already active. */
   readonly missingLogs: number | null;
   /** The number of logs that this copy has and the active copy lacks, after an earlier failover. */
   readonly regainedLogs: number;
-  /** True if the active copy is mounted but unreachable, so more logs may be missing. */
+  /** True if the members cannot reach the active copy, so more logs may be missing. */
   readonly isActiveUnreachable: boolean;
 }
 
@@ -107,6 +109,31 @@ export function canMountAutomatically(
 ): boolean {
   if (missingLogs === null) return true;
   return copy.activation.value === 'allowed' && missingLogs <= parameters.autoDatabaseMountDial;
+}
+
+/**
+ * Counts the logs that mounting a copy loses. These are the ones that it is known to lack, and any
+ * that were written out of the members' reach. While the other side still has the database mounted,
+ * those are a split-brain and not yet a loss.
+ */
+export function logsLostByMounting(
+  context: ReadContext & Pick<RunContext, 'at'>,
+  copy: DatabaseCopy,
+  knownToLack: number,
+): number {
+  const { world, at } = context;
+  const members = getResponsiveMembers(context, serverHostingCopy(world, copy).partition);
+  const copies = databaseCopiesOf(world, copy.database);
+  const { cause } = latestActiveServerRecord(members, copy.database);
+  const written = copies.filter(
+    (other) =>
+      isActiveCopy(world, other) &&
+      latestActiveServerRecord([serverHostingCopy(world, other)], copy.database).cause >= cause,
+  );
+  const gaps = written.map(
+    (other) => newestLogAtTime(context, other, at) - newestLogAtTime(context, copy, at),
+  );
+  return copies.some(isMounted) ? knownToLack : Math.max(knownToLack, ...gaps);
 }
 
 /**
@@ -130,16 +157,21 @@ export function selectBestCopy(
       ? { copy: active, missingLogs: null, regainedLogs: 0, isActiveUnreachable: false }
       : undefined;
   // Across a network partition, these servers cannot know which logs the active copy has written.
-  const isActiveUnreachable = !isHostMember && active.state.value === 'mounted';
-  const lastLog = isActiveUnreachable ? active.logAtMount : newestLogAtTime(context, active, at);
+  const knownLogs = members.map(({ index }) => active.lastLogKnownTo[index] ?? null);
+  const isActiveUnreachable = !knownLogs.includes(null);
+  const lastLog = Math.max(...knownLogs.map((log) => log ?? newestLogAtTime(context, active, at)));
   const usable = databaseCopiesOf(world, database).filter(
     (copy) => !getCopyActivationBlocker(members, copy),
   );
   const ordered = inActivationOrder(context, usable, lastLog);
   const choices = ordered.map((copy) => {
-    const behind = lastLog - newestLogAfterFinalCopy(context, copy);
-    const regainedLogs = isActiveUnreachable ? 0 : Math.max(0, -behind);
-    return { copy, missingLogs: Math.max(0, behind), regainedLogs, isActiveUnreachable };
+    const log = newestLogAfterFinalCopy(context, copy);
+    return {
+      copy,
+      missingLogs: Math.max(0, lastLog - log),
+      regainedLogs: Math.max(0, log - lastLog),
+      isActiveUnreachable,
+    };
   });
   const byLoss = choices.toSorted((a, b) => a.missingLogs - b.missingLogs);
   return (

@@ -22,7 +22,7 @@ interface CopyValues {
 interface CopySelectionValues extends CopyValues {
   readonly missing: number;
   readonly accepted: number;
-  /** True if the active copy is mounted but unreachable, so `missing` is only a minimum. */
+  /** True if the active copy is unreachable, so that the members know only some of the missing logs. */
   readonly isApart: boolean;
 }
 
@@ -119,7 +119,7 @@ function describeSelection({
   if (replayMs >= 60_000)
     return `This is the best copy available for automatic activation. Before it can be mounted, it must replay its queued logs, which takes ${describeDuration(replayMs)}.`;
   if (isApart)
-    return 'Active Manager cannot reach the active copy, so it cannot tell how many logs are missing from the selected copy.';
+    return `Active Manager cannot reach the active copy, so it cannot tell how many logs are missing from the selected copy.${missing > 0 ? ` In fact, it lacks ${describeCount(missing, 'log')}.` : ''}`;
   return missing === 0
     ? `This copy is not missing any logs.${from === '' ? '' : ` ${from} was still reachable, so Exchange copied the most recent logs from that server.`} ${describeSelectionOrder(accepted)}`
     : `This is the best copy available for automatic activation. It is missing ${describeLogsAgainstLimit(missing, accepted)}.`;
@@ -273,7 +273,7 @@ export const dagEventMessages = {
       'offline',
       happensTo(values.node, 'is excluded from the DAG', 'are excluded'),
     ),
-    why: `The other members can continue without ${values.node}. To exclude a server from a real DAG, run Stop-DatabaseAvailabilityGroup -ConfigurationOnly. Next, stop the cluster service on each remaining member. Then run Restore-DatabaseAvailabilityGroup -UsePrimaryWitnessServer.`,
+    why: `The other members can continue without ${values.node}. In a real DAG, this needs DAC mode. Run Stop-DatabaseAvailabilityGroup -ConfigurationOnly. Next, stop the cluster service on each remaining member. Then run Restore-DatabaseAvailabilityGroup -UsePrimaryWitnessServer.`,
   }),
   'member-taken-back': ({ values }) => ({
     ...you('add', `${values.node} back to the DAG`),

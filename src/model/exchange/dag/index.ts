@@ -15,6 +15,7 @@ import {
 import { startPlayDown, replayLaggedMailboxDeletion, recheckLaggedCopy } from './lagged-copy.ts';
 import {
   updateCopyLogPosition,
+  updateKnownLogs,
   truncateLogsOnFullDisk,
   markCopyDiskFull,
   recheckCopyDiskSpace,
@@ -22,12 +23,12 @@ import {
 import {
   resetMountPermission,
   grantMountPermission,
-  grantMountPermissionManually,
   recheckMountPermission,
 } from './activation-coordination.ts';
 import { endReseed, recheckReseed } from './reseed.ts';
 import { endCopyRestore, recheckCopyRestore } from './restore.ts';
 import { INITIAL_LOG_NUMBER, type DatabaseCopy } from './state.ts';
+import { countRejoinedMember, switchOver } from './switchover.ts';
 
 const databaseCopyTask = taskHandlerFactory(({ world }) => world.databaseCopies);
 
@@ -87,7 +88,7 @@ export const dagSubsystem: Subsystem = {
         logsSince: 0,
         oldestRequiredLog: null,
         replaysUntil: 0,
-        logAtMount: 0,
+        lastLogKnownTo: nodes.map(() => null),
         lag,
         playDownStartsAt: null,
         replayedLog: null,
@@ -100,8 +101,11 @@ export const dagSubsystem: Subsystem = {
   tasks: dagTasks,
   eventHandlers: {
     'node-booted': resetMountPermission,
-    'node-joined': syncActiveCopyRecords,
-    'quorum-forced': grantMountPermissionManually,
+    'node-joined'(context, event) {
+      syncActiveCopyRecords(context, event);
+      countRejoinedMember(context, event);
+    },
+    'quorum-forced': switchOver,
   },
   recheck(context) {
     for (const copy of context.world.databaseCopies) updateCopyLogPosition(context, copy);
@@ -112,6 +116,7 @@ export const dagSubsystem: Subsystem = {
       recheckReseed(context, copy);
     }
     if (context.world.databaseCopies.length === 0) return;
+    updateKnownLogs(context);
     recheckMountPermission(context);
     recheckDagDatabases(context);
   },

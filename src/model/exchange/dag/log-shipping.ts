@@ -9,6 +9,7 @@ import {
   logSourceOf,
   type DatabaseCopy,
 } from './state.ts';
+import { canReachNode } from '../../hardware/reachability.ts';
 
 /*
  * Log shipping and truncation in a DAG. A log is truncated once every copy has replayed it, except
@@ -54,6 +55,18 @@ export function updateCopyLogPosition(context: RunContext, copy: DatabaseCopy): 
   if (copy.oldestRequiredLog !== null) fetchLastLogs(context, copy);
   if (!source) copy.oldestRequiredLog ??= newestLog;
   else if (copy.replaysUntil <= at) copy.oldestRequiredLog = null;
+}
+
+/** Notes how far each copy had got when a node lost touch with its server. */
+export function updateKnownLogs(context: RunContext): void {
+  const { plan, world, at } = context;
+  const reaches = world.nodes.map((from) =>
+    world.nodes.map((to) => from === to || canReachNode(plan, world, from, to).holds),
+  );
+  for (const copy of world.databaseCopies)
+    copy.lastLogKnownTo = copy.lastLogKnownTo.map((log, node) =>
+      reaches[node]?.[copy.node] ? null : (log ?? newestLogAtTime(context, copy, at)),
+    );
 }
 
 /** Returns the replay time that a copy needs before it can mount, including any replay lag. */

@@ -1,7 +1,12 @@
 import { causeIdsOf } from '../../core/kernel/rule.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { getCopyActivationBlocker } from './copy-selection.ts';
-import { databaseCopiesOf, serverHostingCopy, hasDatabaseFiles } from './state.ts';
+import {
+  copiesInPartition,
+  databaseCopiesOf,
+  serverHostingCopy,
+  hasDatabaseFiles,
+} from './state.ts';
 
 /**
  * Lists what stops each copy from mounting, such as `MBX1:unavailable MBX2:suspended`. A healthy
@@ -25,7 +30,8 @@ export function hasUnreportedMountBlockers(
   const copies = databaseCopiesOf(context.world, database);
   const isBeingRestored =
     !copies.some(hasDatabaseFiles) && copies.some(({ disk }) => disk.value !== 'failed');
-  if (isBeingRestored || copies.some(({ state }) => state.value !== 'passive')) return false;
+  const ownCopies = copiesInPartition(context.world, database, members[0]?.partition ?? 0);
+  if (isBeingRestored || ownCopies.some(({ state }) => state.value !== 'passive')) return false;
   const obstacles = listObstacles(context, members, database);
   return members.every(({ copyObstacles }) => copyObstacles[database] !== obstacles);
 }

@@ -59,7 +59,7 @@ export function reseedRefusal(context: ReadContext, copy: DatabaseCopy): Refusal
         id,
         disk.value === 'seeding' ? 'being reseeded' : 'being restored',
       );
-    if (!isPassiveCopy(context.world, copy)) return activeCopyRefusal(context, copy);
+    if (!isPassiveCopy(context, copy)) return activeCopyRefusal(context, copy);
     if (movement.value !== 'suspended')
       return refuseWithCommand(
         'not-suspended',

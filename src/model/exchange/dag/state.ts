@@ -27,8 +27,8 @@ export interface DatabaseCopy extends ScheduledTaskTarget {
   oldestRequiredLog: number | null;
   /** The time at which the copy finishes replaying its backlog. */
   replaysUntil: Instant;
-  /** The number of the copy's newest log when it was last mounted. */
-  logAtMount: number;
+  /** For each node that cannot reach this copy, the copy's newest log when it last could. */
+  lastLogKnownTo: readonly (number | null)[];
   /** The replay lag of a lagged copy. */
   readonly lag: Milliseconds;
   /** The time at which a lagged copy's automatic play-down starts, or null. */
@@ -80,6 +80,17 @@ export function databaseCopiesOf(
 ): readonly DatabaseCopy[] {
   return databaseCopies.filter(
     (copy) => copy.database === database && copy.movement.value !== 'removed',
+  );
+}
+
+/** Returns the copies of a database on one side of a split cluster. */
+export function copiesInPartition(
+  world: World,
+  database: number,
+  partition: number,
+): readonly DatabaseCopy[] {
+  return databaseCopiesOf(world, database).filter(
+    (copy) => serverHostingCopy(world, copy).partition === partition,
   );
 }
 

@@ -1,6 +1,7 @@
 import type { EventKind } from '#model';
 import type { NarratedRun } from './narrated-run.ts';
 import type { NarratedEvent } from '../timeline/narrated-events.ts';
+import { isSplitBrain } from '../state/service-state.ts';
 
 const DECIDING_EVENTS: readonly EventKind[] = [
   'quorum-forced',
@@ -23,8 +24,8 @@ export function eventThatDecidedOutcome(run: NarratedRun): NarratedEvent | undef
     const events = execution.occurrences.filter(({ kind }) => kinds.includes(kind));
     return (moment: NarratedEvent): boolean => events.some(({ id }) => id === moment.id);
   };
-  // A database mounted on two servers (split-brain) is readable, but does not count as recovered.
-  const isHealthy = isRestored && run.frameAt(end).databases?.tone !== 'failed';
+  // A split-brain serves clients, but does not count as recovered.
+  const isHealthy = isRestored && !isSplitBrain(run.worldAt(end));
   const restored = isHealthy && later.findLast(hasKind('service-restored'));
   const result = isRestored ? restored || later.at(-1) : undefined;
   const between = later.filter(({ at }) => at < (result?.at ?? Infinity));

@@ -1,5 +1,6 @@
 // Data that a recovery may lose, before the model has counted it as lost.
 import {
+  copiesInPartition,
   databaseCopiesOf,
   databaseDisksOf,
   databaseFilesOf,
@@ -9,6 +10,7 @@ import {
   activeCopyHostOf,
   isServerDestroyed,
   logPositionOf,
+  replicaReportsAt,
   replicationStateOf,
   getPassiveCopy,
   isCopyMountable,
@@ -18,6 +20,7 @@ import {
   type Instant,
   type Milliseconds,
   type PassiveCopyContext,
+  type ReplicaReport,
   type ResolvedResource,
   type Plan,
   type World,
@@ -97,18 +100,11 @@ export function deletedMailboxesOf({ plan, world }: Context, at: Instant): reado
   return [...inStorageGroups, ...inDag];
 }
 
-/** Counts the commits that a forced failover left on other replicas. Resuming them discards these. */
-export const unsavedCommitsIn = ({ world }: Context): number =>
-  Math.max(0, ...world.sqlServers.map(({ divergedCommits }) => divergedCommits));
-
 export type DagCopy = World['databaseCopies'][number];
 
 /** A copy in a DAG cannot know about the copies on the other side of a network partition. */
 export const copiesKnownTo = (world: World, copy: DagCopy): readonly DagCopy[] =>
-  databaseCopiesOf(world, copy.database).filter(
-    (other) =>
-      serverHostingCopy(world, other).partition === serverHostingCopy(world, copy).partition,
-  );
+  copiesInPartition(world, copy.database, serverHostingCopy(world, copy).partition);
 
 /** Returns the copy queue length of a copy in a DAG. */
 export function logsBehindOf(
@@ -119,3 +115,13 @@ export function logsBehindOf(
   const newestOf = (each: DagCopy): number => newestLogAtTime(context, each, at);
   return Math.max(...copiesKnownTo(context.world, copy).map(newestOf)) - newestOf(copy);
 }
+
+/** Returns the replicas that have commits which a forced failover left behind. A resume discards these. */
+export const replicasWithOwnCommits = (
+  { plan, world }: Context,
+  at: Instant,
+): readonly ReplicaReport[] =>
+  replicaReportsAt(plan, world, at).filter(({ ownCommits }) => ownCommits > 0);
+
+export const unsavedCommitsIn = (context: Context & { readonly at: Instant }): number =>
+  Math.max(0, ...replicasWithOwnCommits(context, context.at).map(({ ownCommits }) => ownCommits));

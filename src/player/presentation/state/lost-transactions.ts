@@ -8,7 +8,9 @@ import type { SimulationEvent } from '#model';
 export function commitsLostIn(events: readonly SimulationEvent[]): number {
   return events.reduce(
     (sum, { kind, values }) =>
-      kind === 'failover-forced' ? Math.max(0, sum - values.regained) + values.gone : sum,
+      kind === 'failover-forced' || kind === 'forced-failover-found'
+        ? Math.max(0, sum - values.regained) + values.gone
+        : sum,
     0,
   );
 }

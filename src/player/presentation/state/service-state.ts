@@ -5,6 +5,7 @@ import {
   getPassiveCopy,
   getGroupState,
   isMounted,
+  isReachableByClients,
   partitionOf,
   getResourceState,
   possibleOwnersOf,
@@ -22,18 +23,26 @@ export function partitionOfNode(world: World, node: string): Partition {
   return partitionOf(world, getById(world.nodes, node).partition);
 }
 
-/** Returns the side of a network partition where a group is online, or else the main side. */
+/** Returns the side of a split cluster where a group is online, or else the main side. Of two, the clients' comes first. */
 export function partitionHostingGroup(
-  { mainGroup }: Plan,
+  plan: Plan,
   world: World,
-  group: ResolvedResourceGroup = mainGroup,
+  group: ResolvedResourceGroup = plan.mainGroup,
 ): Partition {
+  if (world.partitions.length === 0) return world;
   const hosts = (partition: Partition): boolean =>
     partitionOfNode(world, getGroupState(partition, group).owner.value) === partition &&
     group.resources.some((resource) =>
       getResourceState(partition, resource).state.value.startsWith('online'),
     );
-  return [world, ...world.partitions].find(hosts) ?? world;
+  const hasClients = (partition: Partition): boolean => {
+    const owner = getById(world.nodes, getGroupState(partition, group).owner.value);
+    return plan.scenario.networks.some(
+      ({ id, role }) => role !== 'internal' && isReachableByClients(plan, world, owner, id).holds,
+    );
+  };
+  const hosting = [world, ...world.partitions].filter(hosts);
+  return hosting.find(hasClients) ?? hosting[0] ?? world;
 }
 
 /** Returns the node that owns the client-facing group, even if that node is down. */
@@ -113,12 +122,13 @@ export function displayedServiceOf(plan: Plan, world: World): ServiceStatus {
   return mountDeferralEventId === null ? service : 'down';
 }
 
-/** True from the moment that a second cluster forms until the servers of one have joined the other. */
+/** True from a forced quorum until the servers that missed it have joined the forced cluster. */
 export const isDivided = ({ nodes }: World): boolean =>
   new Set(nodes.map(({ partition }) => partition)).size > 1;
 
-/** True if a database is mounted on two servers, which the model allows only in a DAG. */
+/** True if a DAG has a database mounted on two servers, or an availability group has two primaries. */
 export const isSplitBrain = (world: World): boolean =>
+  world.branches.filter(({ commits }) => commits.countedAt !== null).length > 1 ||
   world.databaseCopies.some(
     ({ database }) => databaseCopiesOf(world, database).filter(isMounted).length > 1,
   );

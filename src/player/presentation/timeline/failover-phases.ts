@@ -75,6 +75,7 @@ function membershipPhase(plan: Plan, world: World): PhaseKey | null {
 function waitsForRouters(plan: Plan, world: World): boolean {
   const partition = partitionHostingGroup(plan, world);
   return (
+    plan.scenario.parameters.gratuitousArpAccepted === 0 &&
     plan.mainGroup.resources.some(({ type }) => type === 'ip-address') &&
     world.arpCacheNode.value !== hostNodeOf(plan, world) &&
     resourcesNeededByOwner({ world }, partition, plan.mainGroup).every(

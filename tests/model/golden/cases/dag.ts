@@ -144,4 +144,23 @@ export const dagCases: readonly GoldenCase[] = [
         never('purge-replayed-late'),
     },
   },
+  {
+    name: 'member-fails-after-a-switchover',
+    cluster: loadScenario('dag-two-sites'),
+    actions: [
+      '0s power-off MBX1',
+      '0s power-off MBX2',
+      '0s fail share',
+      '10m force-quorum MBX3 MBX4',
+      '20m power-off MBX3',
+    ],
+    claims: {
+      'The second site mounts the databases after the switchover (Microsoft, Active Manager)':
+        inOrder('quorum-forced MBX3', 'copy-mounted DB1.MBX3'),
+      'The last member has two of three votes with the alternate witness (rule: count-votes)':
+        happensWith('votes-counted MBX4', { votes: 2, of: 3, witness: 'alternate' }),
+      'That member then mounts the other member’s databases (Microsoft, Active Manager)':
+        happensOnce('copy-mounted DB1.MBX4', '20m', '22m'),
+    },
+  },
 ];

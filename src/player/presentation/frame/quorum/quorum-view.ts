@@ -6,6 +6,22 @@ export interface VoteView {
   readonly state: 'counted' | 'uncounted' | 'missing';
 }
 
+/** The votes of the partition that has quorum or can get it, or else of the owner's partition. */
+export interface VotesView {
+  readonly voters: readonly VoteView[];
+  readonly counted: number;
+  readonly total: number;
+  readonly needed: number;
+  /** True if these nodes lack a majority, and run only because quorum was forced. */
+  readonly isForced: boolean;
+  /** True if dynamic quorum has removed the vote of one of these nodes, although it is running. */
+  readonly hasRemovedVote: boolean;
+  /** True if a datacentre switchover has evicted the other voters. */
+  readonly isAfterSwitchover: boolean;
+  /** The status colour. `pending` means that quorum is forced, or depends on the witness vote. */
+  readonly tone: DisplayStatus;
+}
+
 /** The vote count of one partition. */
 export interface TallyView {
   readonly verdict: string;

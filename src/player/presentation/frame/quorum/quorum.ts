@@ -1,7 +1,6 @@
 import { usesDynamicQuorum, type Execution, type Plan, type World } from '#model';
 import { diagramNameOf } from '../diagram-names.ts';
 import type { QuorumView, TallyView, VoteView } from './quorum-view.ts';
-import { evictedBySwitchover, SWITCHOVER_TALLY, votesAfterSwitchover } from './switchover.ts';
 import {
   hasVoteCount,
   runningPartitionsOf,
@@ -19,7 +18,7 @@ function tallyOf(
   { members, votes }: PartitionVotes,
   all: readonly PartitionVotes[],
 ): TallyView {
-  const { tone, counted, total, needed, isForced, hasRemovedVote } = votes;
+  const { tone, counted, total, needed, isForced, hasRemovedVote, isAfterSwitchover } = votes;
   const forced = plan.dagDatabases.length > 0 ? 'Datacentre switchover' : 'Forced quorum';
   const undecided = isForced ? forced : 'Needs witness';
   const running = all.flatMap((partition) => partition.members);
@@ -34,7 +33,10 @@ function tallyOf(
     counted,
     total,
     needed,
-    removed: usesDynamicQuorum(plan) ? Math.max(0, configuredVotesOf(plan) - total) : 0,
+    removed:
+      usesDynamicQuorum(plan) && !isAfterSwitchover
+        ? Math.max(0, configuredVotesOf(plan) - total)
+        : 0,
     countText: isForced && hasRemovedVote ? 'Votes are not counted' : undefined,
   };
 }
@@ -59,14 +61,9 @@ export function quorumView(execution: Execution, world: World): QuorumView | nul
     found.length > 0
       ? found.toSorted((a, b) => positionOf(a) - positionOf(b))
       : [{ members: [], votes: votesOfMembers(plan, world, []) }];
-  const votes = Object.fromEntries(
-    world.voters.value.map((id) => [id, voteStateOf(id, partitions)]),
-  );
+  const voters = partitions.flatMap(({ votes }) => votes.voters);
   return {
-    votes: votesAfterSwitchover(plan, world, partitions, votes),
-    tallies: partitions.map((partition) => ({
-      ...tallyOf(plan, partition, partitions),
-      ...(evictedBySwitchover(world, partition).length > 0 && SWITCHOVER_TALLY),
-    })),
+    votes: Object.fromEntries(voters.map(({ id }) => [id, voteStateOf(id, partitions)])),
+    tallies: partitions.map((partition) => tallyOf(plan, partition, partitions)),
   };
 }

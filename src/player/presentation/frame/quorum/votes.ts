@@ -1,15 +1,20 @@
 import {
+  ALTERNATE_WITNESS,
   canHeartbeatsPass,
+  hasAlternateWitnessVote,
+  partitionOfNodes,
+  votersOf,
   canReachOnNetwork,
   usesDynamicQuorum,
   quorumThreshold,
   witnessTypeOf,
   type Execution,
+  type Partition,
   type Plan,
   type World,
 } from '#model';
 import { hostNodeOf, isNodeRunning } from '../../state/service-state.ts';
-import type { VotesView, VoteView } from '../types.ts';
+import type { VotesView, VoteView } from './quorum-view.ts';
 
 /** The fewest votes worth showing without dynamic quorum. With fewer, any failure loses quorum. */
 const MIN_VOTES_SHOWN = 3;
@@ -52,17 +57,26 @@ const unnoticedFailuresOf = (world: World, { peers }: Node): readonly string[] =
     .filter(({ id, index }) => !isNodeRunning(world, id) && peers[index]?.value === 'up')
     .map(({ id }) => id);
 
+const nodesAmong = ({ nodes }: World, ids: readonly string[]): readonly Node[] =>
+  nodes.filter(({ id }) => ids.includes(id));
+
 /** Returns the vote of the witness, or null if only nodes vote. */
 function witnessVote(
-  { quorum, scenario }: Plan,
+  plan: Plan,
   world: World,
   members: readonly string[],
+  { alternateWitnessSite, witnessState }: Partition,
 ): VoteView | null {
+  const { quorum, scenario } = plan;
+  if (alternateWitnessSite !== null) {
+    const hasVote = hasAlternateWitnessVote({ plan, world }, nodesAmong(world, members));
+    return { id: ALTERNATE_WITNESS, state: hasVote ? 'counted' : 'missing' };
+  }
   const witnessType = witnessTypeOf(quorum?.model);
   if (!quorum || !witnessType) return null;
   const id = quorum.witness ?? '';
   const { isWorking, holder } = witnessType.stateIn(world, id);
-  const works = isWorking && world.witnessState.value !== 'failed';
+  const works = isWorking && witnessState.value !== 'failed';
   const isCounted = holder !== null && members.includes(holder);
   // Nodes whose configuration is out of date cannot claim a remote witness. If the cluster is
   // down, any node that has booted could try.
@@ -93,8 +107,8 @@ export interface PartitionVotes {
 export function runningPartitionsOf(execution: Execution, world: World): readonly PartitionVotes[] {
   const { plan } = execution.run;
   const host = hostNodeOf(plan, world);
-  const rankOf = ({ id }: Node): number =>
-    world.voters.value.includes(id) ? Number(id !== host) : 2;
+  const rankOf = (node: Node): number =>
+    votersOf(world, [node]).includes(node.id) ? Number(node.id !== host) : 2;
   const counts = world.nodes
     .filter(({ id, service }) => service.value === 'running' && isNodeRunning(world, id))
     .toSorted((a, b) => rankOf(a) - rankOf(b))
@@ -155,15 +169,21 @@ export function votesView(execution: Execution, world: World): VotesView | null 
   return leading?.votes ?? votesOfMembers(plan, world, []);
 }
 
-export function votesOfMembers(plan: Plan, world: World, members: readonly string[]): VotesView {
-  const witness = witnessVote(plan, world, members);
+/** Counts the members' votes in a configuration, by default their own. */
+export function votesOfMembers(
+  plan: Plan,
+  world: World,
+  members: readonly string[],
+  partition = partitionOfNodes(world, nodesAmong(world, members)),
+): VotesView {
+  const witness = witnessVote(plan, world, members, partition);
   const nodes = plan.nodes.map((id): VoteView => {
     return { id, state: members.includes(id) ? 'counted' : 'missing' };
   });
   const voters = [...nodes, ...(witness ? [witness] : [])]
-    .filter(({ id }) => world.voters.value.includes(id))
+    .filter(({ id }) => partition.voters.value.includes(id))
     .toSorted((a, b) => VOTE_STATE_ORDER.indexOf(a.state) - VOTE_STATE_ORDER.indexOf(b.state));
-  const { total, needed } = quorumThreshold(world);
+  const { total, needed } = quorumThreshold(partition.voters.value);
   const counted = voters.filter(({ state }) => state === 'counted').length;
   const possibleVotes = voters.filter(({ state }) => state !== 'missing').length;
   const isForced =
@@ -174,6 +194,7 @@ export function votesOfMembers(plan: Plan, world: World, members: readonly strin
     total,
     needed,
     isForced,
+    isAfterSwitchover: partition.alternateWitnessSite !== null,
     hasRemovedVote:
       usesDynamicQuorum(plan) &&
       world.nodes.some(
@@ -181,7 +202,7 @@ export function votesOfMembers(plan: Plan, world: World, members: readonly strin
           service.value === 'running' &&
           members.includes(id) &&
           plan.nodeOf[id]?.weight !== 0 &&
-          !world.voters.value.includes(id),
+          !partition.voters.value.includes(id),
       ),
     tone: counted >= needed ? 'online' : isForced || possibleVotes >= needed ? 'pending' : 'failed',
   };

@@ -46,7 +46,12 @@ export function witnessView(execution: Execution, world: World, at: Instant): Wi
   if (!witness) return null;
   const { icon, stateIn } = remoteWitnessTypeOf(plan.scenario);
   const { isWorking, holder } = stateIn(world, witness.id);
-  const retryAt = nextWitnessRetryTime(plan, world, at);
+  // After a switchover, only the evicted members' configuration still has this witness.
+  const partition =
+    [world, ...world.partitions].find(
+      ({ alternateWitnessSite }) => alternateWitnessSite === null,
+    ) ?? world;
+  const retryAt = nextWitnessRetryTime(plan, partition, at);
   const baseView = {
     id: witness.id,
     name: ownNameOfWitness(plan.scenario) && diagramNameOf(plan, witness.id),
@@ -65,7 +70,7 @@ export function witnessView(execution: Execution, world: World, at: Instant): Wi
   }
   if (!isWorking) return { ...baseView, tone: 'failed', statusText: 'unavailable' };
   // A lock on a witness that has no vote does not affect quorum.
-  if (!world.voters.value.includes(witness.id))
+  if (!partition.voters.value.includes(witness.id))
     return {
       ...baseView,
       tone: 'offline',

@@ -1,12 +1,27 @@
 // What each site of a DAG believes about the members, and which members may mount databases.
-import { canReachNode, type Plan, type World } from '#model';
+import {
+  ALTERNATE_WITNESS,
+  canReachNode,
+  partitionOfNodes,
+  type Execution,
+  type Plan,
+  type World,
+} from '#model';
 import { diagramNameOf } from '../diagram-names.ts';
+import { runningPartitionsOf, strandedPartitionsOf, votesOfMembers } from '../quorum/votes.ts';
 
 type Node = World['nodes'][number];
 
-export interface MemberView {
+interface MemberView {
   readonly name: string;
-  readonly state: 'reachable' | 'unreachable' | 'evicted';
+  readonly state: 'counted' | 'missing' | 'evicted';
+}
+
+export interface MemberListView {
+  readonly members: readonly MemberView[];
+  readonly counted: number;
+  readonly total: number;
+  readonly hasMajority: boolean;
 }
 
 /** Datacenter Activation Coordination. */
@@ -23,29 +38,27 @@ const isUp = ({ system }: Node): boolean => system.value === 'up';
 const reaches = (plan: Plan, world: World, from: Node | undefined, to: Node): boolean =>
   from !== undefined && isUp(to) && (from === to || canReachNode(plan, world, from, to).holds);
 
-/**
- * Returns each site's list of voters. After a switchover, an even number of members uses the
- * alternate witness (Microsoft, Datacenter switchovers), whose vote the model does not count.
- */
-export function memberListsOf(plan: Plan, world: World): readonly (readonly MemberView[])[] {
-  return plan.scenario.sites.map((_, site) => {
-    const local = world.nodes.filter(({ index }) => plan.siteOf[index] === site);
-    const observer = local.find(isUp);
-    const evicted = new Set(local.flatMap((node) => node.evicted.value));
-    const stateOf = (isReachable: boolean): MemberView['state'] =>
-      observer && isReachable ? 'reachable' : 'unreachable';
-    const members = world.nodes.map((node) => ({
-      name: diagramNameOf(plan, node.id),
-      state: evicted.has(node.id) ? 'evicted' : stateOf(reaches(plan, world, observer, node)),
-    }));
-    const hasSwitchedOver = evicted.size > 0 && plan.witnessSite === 1 - site;
-    if (!plan.scenario.witness || (members.length - evicted.size) % 2 === 1) return members;
-    if (hasSwitchedOver) return [...members, { name: 'Alternate witness', state: stateOf(true) }];
-    const isCutOff = plan.witnessSite === 1 - site && world.link.value !== 'connected';
-    return [
-      ...members,
-      { name: 'Witness', state: stateOf(world.witness.value === 'working' && !isCutOff) },
-    ];
+/** Returns each site's list of voters and evicted members, with the model's count of its votes. */
+export function memberListsOf(execution: Execution, world: World): readonly MemberListView[] {
+  const { plan } = execution.run;
+  if (plan.scenario.sites.length === 0) return [];
+  const running = runningPartitionsOf(execution, world);
+  const partitions = [...running, ...strandedPartitionsOf(execution, world, running)];
+  return plan.scenario.sites.map(({ parts }) => {
+    const local = world.nodes.filter(({ id }) => parts.includes(id));
+    const { voters, counted, total, tone } =
+      partitions.find(({ members }) => members.some((id) => parts.includes(id)))?.votes ??
+      votesOfMembers(plan, world, [], partitionOfNodes(world, local));
+    const evicted = local.flatMap((node) => node.evicted.value);
+    const witnesses = voters.map(({ id }) => id).filter((id) => !plan.nodes.includes(id));
+    const members = [...plan.nodes, ...witnesses].flatMap((id): MemberView | [] => {
+      const witnessName = id === ALTERNATE_WITNESS ? 'Alternate witness' : 'Witness';
+      const name = witnesses.includes(id) ? witnessName : diagramNameOf(plan, id);
+      const state = voters.find((voter) => voter.id === id)?.state;
+      if (state) return { name, state: state === 'counted' ? 'counted' : 'missing' };
+      return evicted.includes(id) ? { name, state: 'evicted' } : [];
+    });
+    return { members, counted, total, hasMajority: tone === 'online' };
   });
 }
 
