@@ -79,6 +79,18 @@ test('the start-up order holds back Redis first, and leads to its procedure', ()
   expect(findInSection(START_UP, 'a').filter((link) => leadsTo(link, START_REDIS))).not.toEqual([]);
 });
 
+// KB 921181: a node and the witness are a majority, so the first site can start without the second.
+test.each([
+  'articles/cluster-continuous-replication/#ccr-across-two-sites',
+  'articles/standby-continuous-replication/#surviving-a-site-failure-with-ccr',
+])('%s keeps the lost node off, and later isolates it before its files are copied', (section) => {
+  const text = findInSection(section, 'p')
+    .map((paragraph) => paragraph.text)
+    .join(' ')
+    .replaceAll(/\s+/g, ' ');
+  expect(text).toMatch(/from restarting.*disconnected.*cluster service.*databases and logs/);
+});
+
 // TechNet bb676465
 test('the return to the main site links to the command that enables SCR with a replay lag', () => {
   const scr = 'articles/standby-continuous-replication/';
