@@ -69,4 +69,4 @@ mistake:
   explanation: >-
     Activating the passive copy while disk L is unreachable abandons every log in the copy queue. The transport dumpster
     can redeliver only the most recent messages.
-explainedIn: /articles/local-continuous-replication/#why-activation-is-manual
+explainedIn: /articles/local-continuous-replication/#activating-too-early-a-loose-storage-cable
