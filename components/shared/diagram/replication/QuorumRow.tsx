@@ -16,6 +16,7 @@ interface QuorumRowProps {
 export const QuorumRow = memo((props: QuorumRowProps): VNode => {
   const { votes, witness, left, right } = props;
   const { voters, counted, total, needed, tone, isForced } = votes;
+  const isRoutine = counted >= needed && witness?.tone !== 'failed' && witness?.tone !== 'pending';
   const voteOf = (id: string): VoteView['state'] | undefined =>
     voters.find((voter) => voter.id === id)?.state;
   const nodeVote = (node: NodeView): VNode => (
@@ -29,7 +30,8 @@ export const QuorumRow = memo((props: QuorumRowProps): VNode => {
       {witness ? (
         <Witness
           witness={witness}
-          title={witness.name ?? 'Witness on a third server'}
+          title={witness.name ?? 'Witness'}
+          isRoutine={isRoutine}
           shortStatusText={witness.shortStatusText}
           vote={voteOf(witness.id)}
         />
@@ -37,7 +39,7 @@ export const QuorumRow = memo((props: QuorumRowProps): VNode => {
         <span />
       )}
       {nodeVote(right)}
-      <b data-tone={tone} data-votes={counted}>
+      <b class={isRoutine ? 'routine' : undefined} data-tone={tone} data-votes={counted}>
         <Label
           full={`${counted} of ${total} votes,\n${needed} needed${isForced ? ' (quorum forced)' : ''}`}
           short={`${counted} of ${total}\n${isForced ? 'forced' : 'votes'}`}

@@ -64,7 +64,7 @@ export function DiskBay({ holds, lock, frame, children }: DiskBayProps): VNode {
           data-holder={lock.holder}
         >
           <Padlock isOpen={!holder} />
-          <b>
+          <b class={lock.state === 'held' && !lock.challenge ? 'routine' : undefined}>
             <bdi>
               {holder && <span>held by </span>}
               {holder?.name ?? 'not held'}

@@ -12,6 +12,8 @@ interface WitnessProps {
   readonly shortStatusText?: string | undefined;
   readonly vote: VoteState | undefined;
   readonly isLocked?: boolean;
+  /** True if the state needs no words until the text or the reader asks. */
+  readonly isRoutine?: boolean;
 }
 
 /** Draws the witness in a box of its own, because it is not on any of the nodes. */
@@ -22,6 +24,7 @@ export function Witness({
   shortStatusText = statusText,
   vote,
   isLocked,
+  isRoutine,
 }: WitnessProps): VNode {
   const mark = tone === 'failed' ? '✕ ' : '';
   return (
@@ -33,7 +36,7 @@ export function Witness({
         <Label full={title} short={shortTitle} />
       </b>{' '}
       <Vote state={vote} />{' '}
-      <i>
+      <i class={isRoutine ? 'routine' : undefined}>
         <Label full={mark + statusText} short={mark + shortStatusText} />
       </i>
       {isLocked && <Padlock />}
