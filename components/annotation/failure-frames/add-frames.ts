@@ -3,7 +3,7 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { actionTextOf, layersIn } from '#authoring';
 import type { Plan } from '#model';
-import { layersLeftWithheld, type DiagramLayer } from '#presentation';
+import type { DiagramLayer } from '#presentation';
 import { findFigure } from '../find-figure.ts';
 import { layersAt, markersIn, selectsState, type Marker } from '../markers.ts';
 import type { PlacedMarker } from '../place-cues.ts';
@@ -29,7 +29,7 @@ function layersWithheldAt(
 function withholdLayersOfSteps(article: HTMLElement, markers: readonly Marker[]): void {
   for (const diagram of article.querySelectorAll('li .static-diagram')) {
     const marker = markersIn(diagram.closest('li') ?? diagram, markers).find(selectsState);
-    const layers = marker ? layersLeftWithheld(layersWithheldAt(marker, markers, article)) : [];
+    const layers = marker ? layersWithheldAt(marker, markers, article) : [];
     if (layers.length > 0) diagram.setAttribute('data-withheld', layers.join(' '));
   }
 }

@@ -3,7 +3,7 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { frameOfMoment, runTimedActions } from '#authoring';
 import type { Plan } from '#model';
-import { endingAt, focusOf, layersLeftWithheld, type DiagramLayer } from '#presentation';
+import { focusOf, layersLeftWithheld, layersOfActions, type DiagramLayer } from '#presentation';
 import { StaticClusterDiagram } from '../../shared/static-diagram/StaticClusterDiagram.tsx';
 import type { Marker } from '../markers.ts';
 
@@ -36,7 +36,7 @@ export function buildUpStillOf(
   if (!state || typeof state === 'string') return undefined;
   const run = runTimedActions(plan, state.actions);
   const { frame, time } = frameOfMoment({ run, at: state.at });
-  const needed = state.actions.length > 0 ? endingAt(run, state.at).layers : [];
+  const needed = layersOfActions(plan, run.execution.occurrences, state.at);
   return renderToString(
     h(
       'div',

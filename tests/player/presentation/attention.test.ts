@@ -7,7 +7,9 @@ import {
   keyMomentsOf,
   endingAt,
   layersLeftWithheld,
+  layersOfActions,
   layersOfEvent,
+  layersOfFocus,
   sentenceFor,
   stopTimesOf,
   partsNamed,
@@ -96,8 +98,38 @@ test.each([
     DIAGRAM_LAYERS,
     shown.flatMap(({ layers }) => layers),
   );
-  const all = layersLeftWithheld(DIAGRAM_LAYERS);
-  expect(all.filter((layer) => !withheld.includes(layer))).toEqual(revealed);
+  expect(layersLeftWithheld(DIAGRAM_LAYERS, withheld)).toEqual(revealed);
+});
+
+test.each([
+  ['scc-two-nodes', '0s power-off NODE1', []],
+  ['scc-two-nodes', '0s fail Q', ['cluster', 'quorum']],
+  ['ccr', '0s power-off NODE1', []],
+  ['ccr', '0s fail share', ['cluster', 'quorum']],
+  ['ccr', '0s stop-service NODE2.replication', ['shipping']],
+])('in %s, "%s" overrides an author’s hide of only %j', (scenario, action, layers) => {
+  const { plan, execution, firstActionAt, end } = runOf(scenario, action);
+  expect([...new Set(layersOfActions(plan, execution.occurrences, end))]).toEqual(layers);
+  expect(layersOfActions(plan, execution.occurrences, (firstActionAt ?? 0) - 1)).toEqual([]);
+});
+
+test.each([
+  ['scc-two-nodes', 'Q', ['cluster', 'quorum']],
+  ['scc-two-nodes', 'quorum disk', ['cluster', 'quorum']],
+  ['scc-two-nodes', 'private network', ['networks']],
+  ['scc-two-nodes', 'heartbeat', ['heartbeats']],
+  ['scc-two-nodes', 'disk lock', ['locks']],
+  ['scc-two-nodes', 'database', []],
+  ['scc-two-nodes', 'network name', []],
+  ['ccr', 'witness', ['cluster', 'quorum']],
+  ['lcr', 'replication service', ['shipping']],
+  ['lcr', 'information store', ['logs', 'resources']],
+  ['ag-three-replicas', 'vote', ['votes']],
+  ['ag-three-replicas', 'lease', ['lease']],
+  ['ag-three-replicas', 'health check timeout', ['health-check']],
+])('in %s, a focus on "%s" draws the layers %j', (scenario, name, layers) => {
+  const run = runOf(scenario);
+  expect(layersOfFocus(run.plan, frameAt(run, 0), name)).toEqual(layers);
 });
 
 test.each([

@@ -140,6 +140,25 @@ test('The SCC diagram opens complete, and is then built up from two servers and 
     }
   });
 
+  await test.step('a lock keeps its shape, and names its holder only while the text names it', async () => {
+    await expect(lock).toHaveCSS('opacity', '1');
+    await expect(lock.locator('b')).not.toHaveCSS('clip-path', 'none');
+    await scrollToReadingLine(paragraphRevealing(page, 'locks'));
+    await expect(lock.locator('b')).toHaveCSS('clip-path', 'none');
+  });
+
+  await test.step('a failover that the text shows reveals no hidden layer', async () => {
+    await scrollToReadingLine(page.getByText('This paragraph shows a failover'));
+    await player.expectState({ owner: 'NODE2' });
+    await expect(player.root).toHaveAttribute('data-withheld', /heartbeats networks quorum/);
+  });
+
+  await test.step('a hidden part appears when the text fails it', async () => {
+    await scrollToReadingLine(page.getByText('This paragraph fails the quorum disk'));
+    await expect(player.part('Q')).toHaveCSS('opacity', '1');
+    await scrollToReadingLine(paragraphWithCue(page, { kind: 'focus' }));
+  });
+
   await test.step('the reader’s own failover shows every part that it uses', async () => {
     await player.root.locator('[data-start]').first().click();
     await player.expectEnding();
