@@ -17,7 +17,7 @@ export const Simulation = {
       'The level of detail in the diagram. Use "first" to show the mailbox server as one box, "parts" (the default) to show it as four rows, or "resources" to show each resource above its dependencies. Use "networks" to label the traffic on each network, or "timeouts" to show the timeout of an availability group that will expire first.',
     question:
       'A question to show before the simulation starts. Buttons below the question offer up to three runs. The question is hidden beside a quiz, and while the diagram follows a paragraph.',
-    title: 'The title above the simulation on a wide screen. Defaults to the scenario’s title.',
+    title: 'A title above the simulation on a wide screen. By default, there is none.',
     run: 'The run that the text is about. A tag that names a time means this run, and so does a <Do> for one of its actions, if the text has buttons for the earlier ones. It is also the first candidate for a start button. Specify an ID from the scenario’s "try" list. Defaults to the first entry.',
     hide: `The layers that this diagram leaves out until an action targets one of their parts. ${LAYERS_HELP}`,
   },

@@ -1,7 +1,6 @@
 import { databaseFilesOf, getResourceState, type Instant, type Plan, type World } from '#model';
 import { partitionHostingGroup } from '../../state/service-state.ts';
 import { animationProgress } from '../animation-progress.ts';
-import { stackOf } from './log-files.ts';
 import type { LogReplayView } from './log-shipping-view.ts';
 import { countLogsReplayedDuringMount } from '../resources/resource-boxes.ts';
 
@@ -14,18 +13,12 @@ export function logReplayView(plan: Plan, world: World, at: Instant): LogReplayV
   if (!database) return null;
   const partition = partitionHostingGroup(plan, world);
   const replayed = countLogsReplayedDuringMount(plan, world, partition, database, at);
-  const { logsToReplay: total, replayStart } = databaseFilesOf(world, database);
+  const { logsToReplay: total } = databaseFilesOf(world, database);
   if (replayed === null || replayed >= total) return null;
   const logsPerTrip = Math.ceil(total / MAX_TRIPS);
   const before = replayed - (replayed % logsPerTrip);
   const count = Math.min(logsPerTrip, total - before);
   const perLog = plan.scenario.parameters.recoveryDurationPerLog;
   const leftAt = getResourceState(partition, database).attemptSince + before * perLog;
-  return {
-    replayed,
-    total,
-    isFromBackup: replayStart === 'backup',
-    logInTransit: stackOf(replayed + 1, 1, 'at-risk'),
-    progress: animationProgress(at - leftAt, count * perLog),
-  };
+  return { replayed, total, progress: animationProgress(at - leftAt, count * perLog) };
 }
