@@ -81,6 +81,35 @@ test('the magnifier appears only when the copied log is inspected', () => {
   expect(inspected.map(({ id }) => id)).toEqual(['inspect']);
 });
 
+const shareOf = (element: Element | null, attribute: string): number =>
+  Number.parseFloat(element?.getAttribute(attribute) ?? '') / 100;
+const [savedAt = 0, ...laterTimes] = journey.steps.map(({ at }) => at);
+const placeOf = (at: number): number => (at - savedAt) / (Math.max(...laterTimes) - savedAt);
+
+test('the bar draws the steps to scale, and marks the draft as safe after the inspection', () => {
+  renderOneChange({ after: 'write' });
+  for (const [index, part] of [...document.querySelectorAll('.step-track rect')].entries())
+    expect(shareOf(part, 'x')).toBeCloseTo(placeOf(journey.steps[index]?.at ?? 0), 2);
+  const inspectedAt = journey.steps.find(({ id }) => id === 'inspect')?.at ?? 0;
+  expect(shareOf(document.querySelector('.safe-mark'), 'x')).toBeCloseTo(placeOf(inspectedAt), 2);
+  expect(count('.step-track rect[data-safe="true"]')).toBe(1);
+});
+
+test('if the database disk fails, the whole bar is safe', () => {
+  renderOneChange({ after: 'write', disk: 'database' });
+  expect(count('.step-track rect[data-safe="false"], .safe-mark')).toBe(0);
+});
+
+test('dragging the failure past the safe mark saves the draft', () => {
+  renderOneChange({ after: 'write', disk: 'log' });
+  const safe = shareOf(document.querySelector('.safe-mark'), 'x');
+  const tones = [0.5, safe - 0.004, safe + 0.004, 1].map((value) => {
+    fireEvent.input(screen.getByRole('slider'), { target: { value } });
+    return screen.getByRole('status').dataset['tone'];
+  });
+  expect(tones).toEqual(['failed', 'failed', 'online', 'online']);
+});
+
 test('<DiskFailures> steps through both failures, and only the log disk loses a log', () => {
   const results = JSON.stringify(simulateDiskFailures(plan));
   render(

@@ -1,7 +1,7 @@
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { parseDuration } from '#model';
-import type { SimulationStore } from '#stores';
+import { endingOf, type SimulationStore } from '#stores';
 import { StatusBar } from '#components/simulation/player/status/StatusBar.tsx';
 import { runOf } from './support/diagram-frames.ts';
 import { createTestSimulation } from './support/test-simulation.ts';
@@ -15,7 +15,7 @@ function costCellsOf(simulation: SimulationStore): readonly (string | undefined)
   return cells.map(({ dataset }) => [dataset['tone'], dataset['layer']]);
 }
 
-test('the costs appear with a run, and each has its own colour', () => {
+test('both costs appear with an outage, even if no data is lost, and each has its own colour', () => {
   const simulation = createTestSimulation();
   expect(costCellsOf(simulation)).toEqual([]);
   simulation.act('power-off NODE1');
@@ -23,6 +23,13 @@ test('the costs appear with a run, and each has its own colour', () => {
     ['failed', undefined],
     [undefined, undefined],
   ]);
+});
+
+test('a failure without a cost has no cells, and its ending gives the result', () => {
+  const simulation = createTestSimulation();
+  simulation.act('power-off NODE2');
+  expect(costCellsOf(simulation)).toEqual([]);
+  expect(endingOf(simulation.$view.get())).not.toBeNull();
 });
 
 test('before a run, data at risk shows the costs in a layer that an article can withhold', () => {
