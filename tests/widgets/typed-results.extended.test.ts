@@ -6,6 +6,7 @@ import { loadBuiltInScenario } from '#authoring';
 import { availabilityStatsOf } from '#availability';
 import { actionsOfScriptedRun, HOUR, MINUTE, planOf, runTry } from '#model';
 import { narrateRun, outcomeOf, type NarratedRun } from '#presentation';
+import { incidentOf, simulateRecoveries } from '#widgets/uptime-and-recovery/index.ts';
 import { simulateThresholds } from '#widgets/failover-steps/index.ts';
 import { SWEEPS, type Sweep } from '#widgets/replication-limits/index.ts';
 import { simulateOneChange } from '#widgets/replication-loss/index.ts';
@@ -26,6 +27,17 @@ test('part 1: a restore replays logs for 24 minutes, and the outage lasts five h
   expect(outcomeOf(run).downtimeMs / HOUR).toBeCloseTo(5, 0);
 });
 
+test('part 1: losing both disks takes almost 5 hours, and a replica cuts the loss to seconds', () => {
+  const results = simulateRecoveries(loadBuiltInScenario);
+  const early = incidentOf(results, { design: 'backup', age: 2 });
+  expect(early.downtime).toSatisfy((hours: number) => hours > 4.5 && hours < 5);
+  expect(early).toMatchObject({ rto: 8, rpo: 4, meetsRto: true, meetsRpo: true });
+  expect(incidentOf(results, { design: 'backup', age: 20 }).meetsRpo).toBe(false);
+  const replicated = incidentOf(results, { design: 'lcr', age: 20 });
+  expect(replicated.loss * HOUR).toBeLessThan(MINUTE);
+  expect(replicated.downtime).toBeLessThan(1);
+});
+
 test('part 1: a second server prevents about two thirds of the downtime in 1,000 years', () => {
   const years = simulateDefaultYears(loadBuiltInScenario('scc-two-nodes'));
   const cluster = availabilityStatsOf(years);
@@ -42,9 +54,22 @@ test('part 1: a second server prevents about two thirds of the downtime in 1,000
   expect(longMinutes / years.length / cluster.minutesAYear).toBeGreaterThan(0.9);
 });
 
-test('part 2: a draft reaches the passive database in 15 seconds', () => {
-  const times = simulateOneChange(planOf(loadBuiltInScenario('lcr'))).steps.map(({ at }) => at);
-  expect((Math.max(...times) - Math.min(...times)) / 1_000).toBeCloseTo(15, 0);
+test('part 2: a draft reaches the passive database in 15 seconds, mostly in the current log', () => {
+  const { steps } = simulateOneChange(planOf(loadBuiltInScenario('lcr')));
+  const [written = NaN, closed = NaN] = steps.map(({ at }) => at);
+  const total = (steps.at(-1)?.at ?? NaN) - written;
+  expect(total / 1_000).toBeCloseTo(15, 0);
+  expect((closed - written) / total).toBeGreaterThan(0.85);
+});
+
+test('part 3: detection, regroup and arbitration take nearly half of a failover', () => {
+  const scenario = loadBuiltInScenario('scc-two-nodes');
+  const run = runTry(planOf(scenario), getById(scenario.tries, 'pull-the-plug'));
+  const { phases, downtimeMs } = outcomeOf(run);
+  const preparation = phases
+    .filter(({ key }) => ['detection', 'regroup', 'arbitration'].includes(key))
+    .reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+  expect(preparation / downtimeMs).toSatisfy((share: number) => share > 0.4 && share < 0.5);
 });
 
 test('part 3: a threshold of 6 costs 5 seconds', () => {

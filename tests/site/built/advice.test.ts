@@ -168,6 +168,25 @@ test.each<[string, string, RegExp[]]>([
   }
 });
 
+// TechNet bb124040: copy the current database files before a restore. Deleted logs cannot be replayed.
+test.each<[string, RegExp[]]>([
+  [
+    'high-availability-fundamentals/#recovering-a-single-server-from-a-disk-failure',
+    [/restore/, /overwrite/, /copy/i],
+  ],
+  [
+    'local-continuous-replication/#the-transaction-log-and-the-checkpoint',
+    [/restore/, /overwrite/, /copy the/i],
+  ],
+  ['local-continuous-replication/#the-two-queues-and-data-at-risk', [/suspend/, /full/, /delete/]],
+  ['local-continuous-replication/#why-activation-is-manual', [/copy queue/, /ends replication/]],
+])('%s has its advice and its warning in one paragraph', (section, subjects) => {
+  const paragraphs = findInSection(`articles/${section}`, 'p').map(({ text }) =>
+    text.replaceAll(/\s+/g, ' '),
+  );
+  expect(paragraphs.some((text) => subjects.every((subject) => subject.test(text)))).toBe(true);
+});
+
 test('the split-brain outline begins with a shared disk, which every write can corrupt', () => {
   const [first] = findInSection('articles/two-masters/#recovering-from-split-brain', 'p, li');
   expect(first?.text).toMatch(/shared disk/);
