@@ -5,14 +5,13 @@ import type { Fraction } from '#presentation';
 import {
   describeSequence,
   type ArbitrationSequence,
-  type SequenceLane,
   type SequenceRequest,
 } from '#widgets/failover-steps/index.ts';
 import { memo } from '../../shared/rendering/memo.ts';
 import { Padlock } from '../../shared/design-picture/Padlock.tsx';
 import { Canvas } from '../../shared/diagram/parts/Canvas.tsx';
 import { Span, TimeAxis } from '../../shared/controls/plot/lanes.tsx';
-import { Arrow, At, Handle, Text, Tick } from '../../shared/controls/plot/marks.tsx';
+import { Arrow, Handle, Text, Tick } from '../../shared/controls/plot/marks.tsx';
 import { FULL_LABEL_ROOM, layOutArrows, type ArrowLayout } from './request-labels.ts';
 
 const LANE_HEIGHT = 30;
@@ -21,11 +20,6 @@ const ARBITER_LANE = 1;
 const SHORT_NAME = 7;
 
 const LOCKS = { held: <Padlock />, open: <Padlock isOpen /> } as const;
-
-/** A span needs this much of the width for its padlock. */
-const LOCK_ROOM = 0.06;
-/** Beyond this position, a padlock beside the cursor would leave the drawing. */
-const LAST_LOCK_POSITION = 0.93;
 
 const topOf = (lane: number): number => 32 + lane * 72;
 const positionIn = ({ from, to }: ArbitrationSequence, at: Instant): Fraction =>
@@ -88,36 +82,6 @@ const RequestMark = memo(({ sequence, request, layout, isReached }: RequestMarkP
   );
 });
 
-/** Cuts a lane off at an instant, and leaves the rest of it blank. */
-function spansUntil(
-  spans: SequenceLane['spans'],
-  at: Instant,
-  sequence: ArbitrationSequence,
-): SequenceLane['spans'] {
-  const begun = spans.filter(({ from }) => from <= at);
-  const current = begun.pop();
-  if (!current || at >= sequence.to) return spans;
-  const { lock, ...rest } = current;
-  const to = current.isTimed ? current.to : at;
-  const hasRoom = positionIn(sequence, to) - positionIn(sequence, current.from) >= LOCK_ROOM;
-  const blank = { from: to + 1, to: sequence.to, tone: 'offline', text: '', short: '' } as const;
-  return [...begun, { ...rest, to, ...(lock && hasRoom && { lock }) }, blank];
-}
-
-/** Draws the quorum disk's lock beside the cursor, in the blank part of its lane. */
-function CursorLock({ sequence, at }: SequenceDiagramProps): VNode | null {
-  const span = sequence.lanes[ARBITER_LANE]?.spans.findLast(({ from }) => from <= at);
-  const x = positionIn(sequence, at);
-  if (!span?.lock || x > LAST_LOCK_POSITION) return null;
-  return (
-    <At x={x} y={topOf(ARBITER_LANE) - 14}>
-      <svg class="cursor-lock" data-tone={span.tone} x="3" width="34" height="43">
-        {LOCKS[span.lock]}
-      </svg>
-    </At>
-  );
-}
-
 /** The handle stops this many pixels short of each end, clear of the edges of a phone's screen. */
 const HANDLE_INSET = 10;
 
@@ -134,13 +98,11 @@ interface SequenceDiagramProps {
   /** The playback position, within the sequence. Later events are grey. */
   readonly at: Instant;
   readonly hasHandle?: boolean;
-  /** True to leave later events out. */
-  readonly hidesFuture?: boolean;
 }
 
 /** Draws a lane for each node and for the quorum disk or witness, with the requests between them. */
 export function SequenceDiagram(props: SequenceDiagramProps): VNode {
-  const { sequence, at, hasHandle = false, hidesFuture = false } = props;
+  const { sequence, at, hasHandle = false } = props;
   const { from, to, lanes, requests, renewalNote } = sequence;
   const description = useMemo(() => describeSequence(sequence).join(' '), [sequence]);
   const arrowLayouts = useMemo(() => arrowLayoutsOf(sequence), [sequence]);
@@ -165,42 +127,36 @@ export function SequenceDiagram(props: SequenceDiagramProps): VNode {
             <Tick x={x} y={topOf(0) - 8} length={axis - topOf(0) + 10} />
           </g>
         )}
-        {requests.map(
-          (request, index) =>
-            (request.at <= at || !hidesFuture) && (
-              <RequestMark
-                key={index}
-                sequence={sequence}
-                request={request}
-                layout={arrowLayouts[index]}
-                isReached={request.at <= at}
-              />
-            ),
-        )}
+        {requests.map((request, index) => (
+          <RequestMark
+            key={index}
+            sequence={sequence}
+            request={request}
+            layout={arrowLayouts[index]}
+            isReached={request.at <= at}
+          />
+        ))}
         {lanes.map(({ name, spans }, lane) => (
           <g key={name} data-lane={name}>
             <Text x={0} y={topOf(lane) - 5} anchor="start" class="plot-strong sequence-name">
               {name}
             </Text>
-            {(hidesFuture ? spansUntil(spans, at, sequence) : spans).map(
-              ({ from: start, to: end, tone, text, short, lock }, index) => (
-                <Span
-                  key={index}
-                  tone={tone}
-                  text={text}
-                  short={short}
-                  icon={lock && LOCKS[lock]}
-                  from={positionIn(sequence, start)}
-                  to={positionIn(sequence, end)}
-                  y={topOf(lane)}
-                  height={LANE_HEIGHT}
-                  isReached={start <= at}
-                />
-              ),
-            )}
+            {spans.map(({ from: start, to: end, tone, text, short, lock }, index) => (
+              <Span
+                key={index}
+                tone={tone}
+                text={text}
+                short={short}
+                icon={lock && LOCKS[lock]}
+                from={positionIn(sequence, start)}
+                to={positionIn(sequence, end)}
+                y={topOf(lane)}
+                height={LANE_HEIGHT}
+                isReached={start <= at}
+              />
+            ))}
           </g>
         ))}
-        {hidesFuture && <CursorLock {...props} />}
         <TimeAxis seconds={(to - from) / 1_000} y={axis} handle={hasHandle ? x : null} />
         {hasHandle && <TimeHandle x={x} y={axis} />}
       </svg>

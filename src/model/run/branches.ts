@@ -72,6 +72,10 @@ export function startBranch(history: RunHistory, run: Run, isLoadedByArticle = f
   return isUntouched ? replaceCurrent(history, branch) : addBranch(history, branch);
 }
 
+/** Replaces the current branch with a run from the beginning. */
+export const replaceBranch = (history: RunHistory, run: Run): RunHistory =>
+  replaceCurrent(history, branchFromStart(run));
+
 /** Switches to another branch. Throws `RangeError` if it does not exist. */
 export function selectBranch(history: RunHistory, branch: number): RunHistory {
   if (!history.branches[branch]) throw new RangeError(`branch ${branch} does not exist`);

@@ -23,8 +23,6 @@ export interface SequenceLabel {
   readonly short: string;
   /** The state of the quorum disk's reservation. */
   readonly lock?: 'held' | 'open';
-  /** True for a timed wait, whose end is known from its start. */
-  readonly isTimed?: boolean;
 }
 
 export const label = (tone: SequenceLabel['tone'], text: string, short = text): SequenceLabel => ({
@@ -54,10 +52,7 @@ function arbitrationStateOf(
   if (membershipStage.value === 'reserved') return label('online', 'Wins the lock', 'Wins');
   const cause = execution.occurrences[membershipStage.cause];
   return cause?.kind === 'quorum-challenged'
-    ? {
-        ...label('pending', `Waits ${describeDuration(cause.values.waitMs)}`, 'Waits'),
-        isTimed: true,
-      }
+    ? label('pending', `Waits ${describeDuration(cause.values.waitMs)}`, 'Waits')
     : label('pending', 'Waits');
 }
 

@@ -261,27 +261,18 @@ export const FIGURE_CASES: Readonly<Record<string, FigureCase>> = {
     states: [['time="09:00"'], ['time="18:00"', { '.case-verdict[data-tone="failed"]': 1 }]],
     printed: tableRows(12),
   },
-  sequence: {
+  contest: {
     tag: 'Sequence scenario="arbitration" question="Which node keeps the quorum disk?"',
     cue: 'Show',
     states: [
-      [''],
+      ['', { '[data-outcome]': { outcome: 'kept taken' } }],
+      ['run="partition" at="11s"', { '.large-lock': { lock: 'open open' } }],
+      ['run="partition" at="14s"', { '.large-lock': { lock: 'owner open' } }],
       [
-        'run="partition" at="11s"',
+        'run="power-failure" at="20s"',
         {
-          '[data-lane="Disk Q"] [data-reached="true"] >> nth=-1': { tone: 'offline' },
-          ':is(.sliding-lock, .cursor-lock) .padlock:visible': 1,
-          '.quorum-lock': { holder: 'none' },
-          '[data-request][data-reached="false"]': 0,
-          '[data-lane] [data-reached="false"]:not(:has-text("NODE"))': 3,
-        },
-      ],
-      [
-        'run="partition" at="18.8s"',
-        {
-          '[data-lane="Disk Q"] [data-reached="true"] >> nth=-1': /NODE1/,
-          '[data-request="quorum-reserve-refused"]': { reached: 'true' },
-          '.quorum-lock': { holder: 'NODE1' },
+          '.large-lock': { lock: 'owner challenger' },
+          '[data-outcome]': { current: 'false true' },
         },
       ],
     ],
@@ -289,10 +280,29 @@ export const FIGURE_CASES: Readonly<Record<string, FigureCase>> = {
 
 <Show run="partition" at="11s" />
 You can also shorten the wait: <Parameter of="arbitrationReserveDelay" choices="1s" />.`,
-    printed: {
-      '.cluster-diagram:visible': 2,
-      '.static-run [data-lane="Disk Q"] >> nth=-1': /NODE2/,
-    },
+    printed: { ...drawings(1), '.static-run [data-outcome]': { outcome: 'kept taken' } },
+  },
+  sequence: {
+    tag: 'Sequence scenario="scc-split" question="Which node keeps the quorum disk?"',
+    cue: 'Show',
+    states: [
+      [''],
+      [
+        'run="cut-the-heartbeat" at="11s"',
+        {
+          '[data-lane="Disk Q"] [data-reached="true"] >> nth=-1': { tone: 'offline' },
+          '[data-request="quorum-reserve-refused"]': { reached: 'false' },
+        },
+      ],
+      [
+        'run="cut-the-heartbeat" at="18.8s"',
+        {
+          '[data-lane="Disk Q"] [data-reached="true"] >> nth=-1': /NODE1/,
+          '[data-request="quorum-reserve-refused"]': { reached: 'true' },
+        },
+      ],
+    ],
+    printed: { '.static-run:has(.cluster-diagram):visible': 2 },
   },
   dependencies: {
     tag: 'Dependencies scenario="resource-failures"',

@@ -191,6 +191,29 @@ test('changing a parameter adds a new run to the history, and the new value pers
   expect(simulation.$view.get().narratedRun.plan).toBe(simulation.plan);
 });
 
+test('each step of a slider replaces the run of the step before, and keeps the reader’s own', () => {
+  const simulation = createTestSimulation();
+  simulation.act('power-off NODE1');
+  const { narratedRun, cursor } = simulation.$view.get();
+  const { arbitrationReserveDelay: original } = simulation.plan.scenario.parameters;
+  const slide = (arbitrationReserveDelay: number) =>
+    simulation.slideParameters(
+      { arbitrationReserveDelay },
+      narratedRun.execution.run.actions,
+      cursor + 5_000,
+    );
+  const waits = () =>
+    simulation.$view
+      .get()
+      .history.branches.map(({ plan }) => plan.scenario.parameters.arbitrationReserveDelay);
+  for (const wait of [4_000, 3_000, original, 2_000]) slide(wait);
+  expect(waits()).toEqual([original, 2_000]);
+  expect(simulation.$view.get().cursor).toBe(cursor + 5_000);
+  simulation.act('cut private');
+  slide(1_000);
+  expect(waits()).toEqual([original, 2_000, 1_000]);
+});
+
 test('changing a parameter before any action starts the scenario’s first scripted run', () => {
   const simulation = createTestSimulation();
   simulation.changeParameter('missedHeartbeatsUntilNodeDown', 2);

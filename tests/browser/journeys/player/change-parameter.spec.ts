@@ -148,6 +148,9 @@ for (const [tag, size] of [
     await page.getByRole('combobox').last().selectOption('1000');
     await expect(player.root).toBeInViewport({ ratio: 0.9 });
     // The figure's first choice is the partition, in which only a short wait lets NODE2 take the disk.
-    await expect(player.root.locator('.segments > [aria-pressed=true]:first-child')).toBeAttached();
+    await expect(player.root.locator('[data-outcome][data-current="true"]')).toHaveAttribute(
+      'data-outcome',
+      'stolen',
+    );
     await player.expectState({ owner: 'NODE2' });
   });

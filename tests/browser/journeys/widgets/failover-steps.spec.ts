@@ -18,7 +18,6 @@ test('A reader moves through both runs of the sequence, resets it and plays it @
   }
   await figure.getByRole('group', { name: 'Run' }).getByRole('button').last().click();
   await slider.press('End');
-  await expectParts(figure, { '[data-lane="Disk Q"] [data-reached="true"] >> nth=-1': /NODE2/ });
   await new PlayerDriver(page, 'sequence').expectState({ owner: 'NODE2', playing: false });
 
   await pressTool(figure, 'Reset');
@@ -49,19 +48,40 @@ test('On a small phone, each label of the sequence fits its span @phone', async 
 test('With a shorter wait, NODE2 takes the quorum disk from a running NODE1 @desktop', async ({
   page,
 }) => {
-  const figure = await openCase(page, 'sequence');
-  // The experiment uses its own paragraph's run, whichever the reader played last.
-  await new PlayerDriver(page, 'sequence').actionLink('power-off NODE1').click();
-  await expect(figure).toHaveAttribute('data-owner', 'NODE2');
+  const figure = await openCase(page, 'contest');
+  const expectOutcomes = (outcome: string) =>
+    expectParts(figure, { '[data-outcome]': { outcome } });
   const wait = page.getByRole('combobox', { name: /bus reset/ });
-  await wait.focus();
-  await wait.selectOption('1000');
-  await expectParts(figure, {
-    '.sequence-note': { tone: 'pending' },
-    '[data-request="reservation-lost"]': { reached: 'true' },
+  const slider = figure.getByRole('slider');
+  const undo = page.getByRole('button', { name: 'Undo', exact: true });
+
+  await test.step('the dropdown uses its own paragraph’s run, and moves the slider', async () => {
+    await new PlayerDriver(page, 'contest').actionLink('power-off NODE1').click();
+    await expect(figure).toHaveAttribute('data-owner', 'NODE2');
+    await wait.focus();
+    await wait.selectOption('1000');
+    await expectOutcomes('stolen taken');
+    await expect(slider).toHaveValue('1000');
+    await undo.click();
+    await expectOutcomes('kept taken');
   });
-  await page.getByRole('button', { name: 'Undo', exact: true }).click();
-  await expectParts(figure, { '.quorum-lock': { holder: 'NODE1' } });
+
+  await test.step('the slider moves the dropdown, and one sentence gives the result', async () => {
+    await slider.press('Home');
+    for (let step = 0; step < 6; step += 1) await slider.press('ArrowRight');
+    await expectOutcomes('lucky taken');
+    await expect(wait).toHaveValue('2200');
+    const sentence = figure.locator('.panel-message');
+    await expect(figure.getByRole('status')).toHaveText((await sentence.innerText()).trim());
+    await undo.press('Enter');
+    await expect(slider).toHaveValue('7000');
+  });
+
+  await test.step('a run without a contest has lanes', async () => {
+    await pressTool(figure, 'Reset');
+    await new PlayerDriver(page, 'contest').act('power-off NODE2');
+    await expectParts(figure, { '[data-lane]': 3, '.contest-view': 0 });
+  });
 });
 
 test('The dependency graph plays its first failure, and one from the text @desktop', async ({
