@@ -237,3 +237,19 @@ test('A layer that the author hides appears only when the reader acts on it @des
   await expect(player.actions).toBeHidden();
   await expect(player.part('Q')).toBeVisible();
 });
+
+test('An opening figure withholds its queue, and a player shows only a title that its author gave @desktop', async ({
+  page,
+}) => {
+  const player = await openArticle(page, 'hidden-layers', 'one-server');
+  const action = player.inlineAction('fail E');
+  await scrollToReadingLine(action);
+  await action.press('Enter');
+  await expect(player.diagram.locator('[data-has-queue] .hub-transport')).toHaveCSS('opacity', '0');
+  await expect(page.locator('#one-server')).toHaveCSS('visibility', 'hidden', { pseudo: 'before' });
+  await expect(player.root).toHaveAccessibleName(/\w/);
+  await scrollToReadingLine(page.locator('[data-do="fail array"]').first());
+  await expect(page.locator('figure[data-title="Two nodes"]')).toHaveCSS('visibility', 'visible', {
+    pseudo: 'before',
+  });
+});

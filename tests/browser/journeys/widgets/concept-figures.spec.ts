@@ -120,7 +120,8 @@ test('A reader follows one change, and fails each disk @desktop', async ({ page 
       await slider.press('ArrowRight');
       await expect(figure.locator(`[data-after="${after}"]`)).toBeVisible();
     }
-    await slider.fill('3.5');
+    // The replay is the last part of the bar.
+    await slider.fill('0.99');
     await expect(figure.locator('[data-after="inspect"] .replayed-draft .draft')).toBeVisible();
   });
 
