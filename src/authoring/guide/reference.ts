@@ -116,14 +116,15 @@ export function parameterOverridesOf(
 
 /** The contents of each layer that `<Show>` can hide or reveal. */
 export const LAYER_DESCRIPTIONS: Readonly<Record<DiagramLayer, string>> = {
-  logs: 'The Information Store and its arrow.',
+  logs: 'The Information Store and its arrows.',
   shipping: 'The Replication service and its arrow.',
   queues: 'The copy status and the queue lengths, except SCR’s lag.',
   risk: 'The data at risk.',
   transport: 'Hub Transport, the transport dumpster and the public network.',
   power: 'The power feeds and their cords.',
   switches: 'The network switches.',
-  'hub-transport': 'Hub Transport and the transport dumpster, but not the public network.',
+  'hub-transport':
+    'Hub Transport, even while mail is queued, and the transport dumpster, but not the public network.',
   cluster:
     'The quorum disk and its lock, CCR’s votes and witness, the failover checklist and the IP address.',
   quorum:
