@@ -79,6 +79,12 @@ test.each([
   expect(diagram.querySelector('.name-tag[data-held="true"]') !== null).toBe(isOnline);
 });
 
+// TechNet bb691321: with database portability, the target keeps its own name.
+test.each(['0s', '30m', '2h'])('an SCR diagram has no cluster name at %s', (time) => {
+  const frame = frameOf('scr', time, '0s fail E', '1m activate-copy SG1');
+  expect(draw(frame).querySelector('.name-tag')).toBeNull();
+});
+
 test('a former SCR source shows its failure only on the disk that failed', () => {
   const frame = frameOf('scr', '2h', '0s fail E', '1m activate-copy SG1');
   expect(frame.nodes[0]?.blocked).not.toBeNull();

@@ -80,7 +80,7 @@ interface ClientNetworkProps extends DiagramLayoutProps {
   readonly servers: readonly NodeView[];
 }
 
-/** Draws the name that users connect to, above the server that has it. */
+/** Draws the name that users connect to, above the server that has it. A standby design has no such name. */
 function ServiceName(props: ClientNetworkProps & { readonly column: number }): VNode {
   const { frame, detail, isLive, servers, column } = props;
   const { clusteredServer, heartbeats } = frame;
@@ -158,7 +158,7 @@ export function ClientNetwork(props: ClientNetworkProps): VNode {
       {servers.map(({ id, cables }, index) => (
         <Cables key={id} cables={cables} column={index} network={publicNetwork} />
       ))}
-      {clusteredServer.name && nodes.length > 1 && (
+      {clusteredServer.name && nodes.length > 1 && !frame.copy?.logStream && (
         <ServiceName {...props} column={placeOf(nodes[clusteredServer.ownerIndex]?.id)} />
       )}
     </div>

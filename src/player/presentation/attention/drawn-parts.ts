@@ -32,7 +32,7 @@ export function drawnPartsOf(frame: Frame): ReadonlySet<string> {
     ...sites,
     sites.length > 0 ? { id: 'link' } : null,
     frame.witness,
-    { id: frame.clusteredServer.group },
+    frame.copy?.logStream ? null : { id: frame.clusteredServer.group },
     ...(databases?.rows.flatMap((row) => [row, ...row.copies]) ?? []),
     ...(replicas?.replicas.map(({ instance }) => ({ id: instance })) ?? []),
   ];
