@@ -12,7 +12,7 @@ test.each([
   ({ lost, isRepaired, differing }) => {
     render(
       <DivergenceDrawing
-        picture={{ lost, depth: 10 }}
+        picture={{ lost, depth: 10, newest: 20 }}
         isImmediate
         isPreview={false}
         isRepaired={isRepaired}
@@ -30,9 +30,28 @@ test.each([
 
 test('the close-up of a repair keeps the discarded logs in view, with their drafts', () => {
   render(
-    <DivergenceDrawing picture={{ lost: 3, depth: 10 }} isImmediate isRepaired isPreview={false} />,
+    <DivergenceDrawing
+      picture={{ lost: 3, depth: 10, newest: 20 }}
+      isImmediate
+      isRepaired
+      isPreview={false}
+    />,
   );
   expect(document.querySelectorAll('[data-logs="discarded"] [href="#change-edit"]')).toHaveLength(
     3,
   );
+});
+
+test.each([false, true])('one lost log has one draft, with isRepaired %s', (isRepaired) => {
+  const picture = { lost: 1, depth: 10, newest: 20 };
+  render(
+    <DivergenceDrawing
+      picture={picture}
+      isImmediate
+      isRepaired={isRepaired}
+      isPreview={!isRepaired}
+    />,
+  );
+  const drafts = [...document.querySelectorAll('.numbered-log:has([href="#change-edit"])')];
+  expect(drafts.map(({ textContent }) => textContent)).toEqual(['#20']);
 });

@@ -9,7 +9,8 @@ import { SIZE, Tile, indexesBelow } from './marks.tsx';
 export const CLOSE_UP_LOGS = 3;
 const PITCH = 45;
 const FLOORS = { old: 88, new: 208 } as const;
-const LEFT = { shared: 32, diverged: 84, discarded: 243 } as const;
+const LEFT = { shared: 32, discarded: 243 } as const;
+const GAP = 7;
 
 interface LogRowProps {
   readonly x: number;
@@ -23,7 +24,6 @@ interface LogRowProps {
 
 function LogRow({ x, y, numbers, change, ...look }: LogRowProps): VNode {
   const lastX = (numbers.length - 1) * PITCH;
-  const tone = change?.fate === 'lost' ? 'failed' : 'owner';
   return (
     <g transform={`translate(${x} ${y})`}>
       {numbers.map((log, index) => (
@@ -36,11 +36,11 @@ function LogRow({ x, y, numbers, change, ...look }: LogRowProps): VNode {
       ))}
       {change?.kind === 'edit' && (
         <Tile
-          x={lastX - 44}
+          x={lastX - 38}
           y={-53}
           width={64}
           height={16}
-          tone={tone}
+          tone="failed"
           label="Your draft"
           isSolid
         />
@@ -66,13 +66,21 @@ interface NewestLogsProps {
 }
 
 export function NewestLogs({ count, last, isReplaced }: NewestLogsProps): VNode {
-  const numbers = indexesBelow(count).map((index) => last - count + 1 + index);
-  const range = `logs ${numbers[0]} to ${last}`;
+  const row = indexesBelow(CLOSE_UP_LOGS + 1).map((index) => last - CLOSE_UP_LOGS + index);
+  const [shared, numbers] = [row.slice(0, -count), row.slice(-count)];
+  const xOf = (index: number): number =>
+    LEFT.shared + index * PITCH + (index < shared.length ? 0 : GAP);
+  const range = count === 1 ? `log ${last}` : `logs ${numbers[0]} to ${last}`;
   const description = isReplaced
-    ? `NODE1 has discarded its ${range}, with your draft in them, and has copied those of NODE2.`
-    : `Both nodes have ${range}, but with different contents. Only NODE1’s have your draft.`;
-  const old = { y: FLOORS.old, numbers, state: 'lost' } as const;
-  const mail = { x: LEFT.diverged, numbers, change: { kind: 'message' } } as const;
+    ? `NODE1 has discarded its ${range}, with your draft, and has copied NODE2’s instead.`
+    : `Both nodes have ${range}, but with different contents. Only NODE1 has your draft.`;
+  const old = {
+    y: FLOORS.old,
+    numbers,
+    state: 'lost',
+    change: { kind: 'edit', fate: 'lost' },
+  } as const;
+  const mail = { x: xOf(shared.length), numbers, change: { kind: 'message' } } as const;
   return (
     <Drawing {...SIZE} description={description}>
       <ServerShape
@@ -85,19 +93,18 @@ export function NewestLogs({ count, last, isReplaced }: NewestLogsProps): VNode 
       />
       <ServerShape x={4} y={132} width={198} height={82} label="NODE2, now active" isActive />
       {Object.values(FLOORS).map((y) => (
-        <LogRow key={y} x={LEFT.shared} y={y} numbers={[last - count]} state="safe" />
+        <LogRow key={y} x={LEFT.shared} y={y} numbers={shared} state="safe" />
       ))}
       <LogRow {...mail} y={FLOORS.new} state={isReplaced ? 'safe' : 'at-risk'} />
-      {['=', ...numbers.map(() => (isReplaced ? '↑' : '≠'))].map((sign, index) => (
-        <g
-          key={index}
-          transform={`translate(${index === 0 ? LEFT.shared : LEFT.diverged + (index - 1) * PITCH} 118)`}
-        >
-          <text class="sweep-sign" data-variant={sign === '↑' ? 'active' : undefined}>
-            {sign}
-          </text>
-        </g>
-      ))}
+      {[...shared.map(() => '='), ...numbers.map(() => (isReplaced ? '↑' : '≠'))].map(
+        (sign, index) => (
+          <g key={index} transform={`translate(${xOf(index)} 118)`}>
+            <text class="sweep-sign" data-variant={sign === '↑' ? 'active' : undefined}>
+              {sign}
+            </text>
+          </g>
+        ),
+      )}
       {isReplaced ? (
         <>
           <LogRow {...mail} y={FLOORS.old} state="safe" />
@@ -106,12 +113,12 @@ export function NewestLogs({ count, last, isReplaced }: NewestLogsProps): VNode 
             <text class="sweep-sign" x="288" y="25" data-variant="failed">
               Discarded
             </text>
-            <LogRow {...old} x={LEFT.discarded} change={{ kind: 'edit', fate: 'lost' }} />
+            <LogRow {...old} x={LEFT.discarded + ((shared.length - 1) * PITCH) / 2} />
           </g>
         </>
       ) : (
         <>
-          <LogRow {...old} x={LEFT.diverged} isIntact change={{ kind: 'edit', fate: 'followed' }} />
+          <LogRow {...old} x={mail.x} isIntact />
           <Written y={FLOORS.old} when="before" />
         </>
       )}

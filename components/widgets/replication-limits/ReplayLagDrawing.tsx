@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { describeCount } from '#helpers';
-import { HOUR, describeAge } from '#model';
+import { HOUR, describeRoughly } from '#model';
 import type { ReplayLagPicture } from '#widgets/replication-limits/index.ts';
 import { DiskShape, Drawing, Line, ServerShape } from '../../shared/design-picture/shapes.tsx';
 import { useGlide } from '../../shared/controls/use-glide.ts';
@@ -109,13 +109,17 @@ export function ReplayLagDrawing({
   const isMagnified = hours < 1 && replayedAfter < 1;
   // The database needs room inside STANDBY.
   const end = xOf(Math.max(2.5, hours));
+  const lag = describeRoughly(replayedAfter * HOUR);
   const queue = describeCount(replayQueue, 'log');
   const place = hasKim ? 'is still in the queue' : 'has been replayed';
   const note = hasKim ? ['Activating STANDBY', 'replays the deletion'] : ['The deletion', place];
   const deletion = isPreview ? '' : ` The deletion ${place}.`;
   const middle = QUEUE.top + QUEUE.height / 2;
   return (
-    <Drawing {...SIZE} description={`The replay queue holds ${queue}.${deletion}`}>
+    <Drawing
+      {...SIZE}
+      description={`The lag is ${lag}. The replay queue holds ${queue}.${deletion}`}
+    >
       <Database x={54} y={2} label="SERVER1" hasKim={isPreview ? undefined : false} />
       <ServerShape x={28} y={66} width={329} height={148} label="STANDBY" isActive={false} />
       <Line
@@ -128,9 +132,9 @@ export function ReplayLagDrawing({
       </text>
       <g text-anchor="end" transform="translate(350)">
         <text class="sweep-sign" y="28">
-          {queue}
+          Lag: {lag}
         </text>
-        <text y="43">in STANDBY’s replay queue</text>
+        <text y="43">{queue} waiting to replay</text>
       </g>
       {isMagnified ? (
         <HeldBackLogs count={replayQueue} hours={replayedAfter} />
@@ -143,7 +147,7 @@ export function ReplayLagDrawing({
         </text>
         {end > xOf(5) && (
           <text x={end} text-anchor="end">
-            {describeAge(replayedAfter * HOUR)}
+            {lag}
           </text>
         )}
         <text x={end + 19} text-anchor="start" data-variant="active">

@@ -8,6 +8,7 @@ import { SIZE, Tile, indexesBelow, type SweepDrawingProps } from './marks.tsx';
 
 const FLOOR = 112;
 const LOG_PITCH = 24;
+const ROW_HEIGHT = 16;
 /** The pile has a layer for every so many logs. */
 const PILE = { x: 128, width: 50, layer: 3.4, logsPerLayer: 30 } as const;
 
@@ -19,17 +20,20 @@ interface MinuteOfLogsProps {
 
 /** Draws the logs that join or leave the copy queue in one minute. */
 function MinuteOfLogs({ x, count, direction }: MinuteOfLogsProps): VNode {
+  // The belt has room for three logs in a row.
+  const columns = Math.min(count, direction === 'in' ? 4 : 3);
+  const top = -ROW_HEIGHT * Math.ceil(count / columns);
   return (
     <g data-flow={direction} transform={`translate(${x} ${FLOOR})`}>
-      <text class="sweep-sign" y="-42">
+      <text class="sweep-sign" y={top - 26}>
         {count} {direction}
       </text>
-      <text y="-27">each minute</text>
+      <text y={top - 11}>each minute</text>
       {indexesBelow(count).map((log) => (
         <LogBox
           key={log}
           state="at-risk"
-          transform={`translate(${(log - (count - 1) / 2) * LOG_PITCH}) scale(0.42)`}
+          transform={`translate(${((log % columns) - (columns - 1) / 2) * LOG_PITCH} ${-ROW_HEIGHT * Math.floor(log / columns)}) scale(0.42)`}
         />
       ))}
     </g>
@@ -47,7 +51,7 @@ function QueuePile({ count }: { readonly count: number }): VNode {
       <g class="log-box" data-state="at-risk">
         <path class="box-front" d={fronts.join('')} />
       </g>
-      <g transform={`translate(${x + width / 2} ${FLOOR - layers * layer - 4})`}>
+      <g transform={`translate(${x + width / 2} ${FLOOR - Math.max(layers, 4) * layer - 4})`}>
         <text y="-13">{describeCount(count, 'log')}</text>
         <text>in the queue</text>
       </g>
@@ -64,11 +68,15 @@ const chartPointsOf = (queue: SlowLinkPicture['queue']): string =>
 function QueueChart({ hour, logsLost, queue, workingDay }: SlowLinkPicture): VNode {
   const [x, y, floor] = [chartXOf(hour), chartYOf(logsLost), chartYOf(0)];
   const [from, to] = [chartXOf(workingDay.from), chartXOf(workingDay.to)];
+  const peak = Math.max(...queue.map(([, logs]) => logs));
   return (
     <>
       <rect class="working-day" x={from} y="130" width={to - from} height={floor - 130} />
       <text x={from + 5} y="144" text-anchor="start" data-variant="active">
-        Users are working
+        Office hours: slow link
+      </text>
+      <text x={to + 8} y={chartYOf(peak) + 3} text-anchor="start">
+        Peak: {describeCount(peak, 'log')}
       </text>
       <path class="line-shape idle-wire" d={`M${chartPointsOf(queue)}`} />
       <polygon
@@ -104,7 +112,7 @@ export function SlowLinkDrawing({ picture }: SweepDrawingProps<SlowLinkPicture>)
       <ServerShape x={4} y={5} width={192} height={114} label="SERVER1" isActive />
       <rect class="server-bay" x="7" y="29" width="186" height="87" rx="2.5" />
       <MinuteOfLogs x={58} count={closedPerMinute} direction="in" />
-      {closedPerMinute > 0 && <Line path={`M109 ${FLOOR - 7}h14`} arrow="right" variant="active" />}
+      <Line path={`M109 ${FLOOR - 7}h14`} arrow="right" variant="active" />
       <QueuePile count={logsLost} />
       <ServerShape x={274} y={5} width={83} height={114} label="STANDBY" isActive={false} />
       <Belt link="running" x={186} y={FLOOR + 3} width={98} height={1} />

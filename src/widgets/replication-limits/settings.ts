@@ -7,7 +7,7 @@ export const SWEEP_SETTINGS = {
     'The number of missing logs allowed, or "force" for a manual mount. The default is "6".',
   ),
   lost: choiceSetting(
-    ['3', '4', '5', '6', '7', '8', '9', '10', '11', '12', '13'],
+    ['1', '2', '3', '4', '5', '6', '7', '8', '9', '10', '11', '12', '13'],
     'The number of logs that the failover lost. The default is "6".',
   ),
   lag: choiceSetting(
@@ -35,7 +35,7 @@ export const SWEEP_SETTINGS = {
 export const DIVERGENCE_SETTINGS = {
   logs: choiceSetting(
     ['compared', 'diverged', 'replaced'],
-    'Shows the logs before or after an automatic repair, or with "compared", without any repair. With 3 lost logs, "compared" and "replaced" show only the newest logs. The default is "diverged".',
+    'Shows the logs before or after an automatic repair, or with "compared", without any repair. With up to 3 lost logs, "compared" and "replaced" show only the newest logs. The default is "diverged".',
   ),
 };
 export const REPLAY_LAG_SETTINGS = {

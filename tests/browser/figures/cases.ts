@@ -240,11 +240,11 @@ export const FIGURE_CASES: Readonly<Record<string, FigureCase>> = {
     tag: 'Divergence',
     states: [
       ['lost="3"'],
-      ['lost="3" logs="compared"', { '.case-verdict': 1 }],
+      ['lost="1" logs="compared"', { '.case-verdict': 1 }],
       ['lost="3" logs="replaced"', { '[data-logs="discarded"]': 1 }],
       ['lost="13"', { '.case-verdict[data-tone="failed"]': 2 }],
     ],
-    printed: tableRows(11),
+    printed: tableRows(13),
   },
   'replay-lag': {
     tag: 'ReplayLag',

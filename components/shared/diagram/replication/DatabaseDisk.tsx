@@ -50,7 +50,7 @@ interface DuplicateDiskProps extends MailboxesProps {
   readonly isInUse: boolean;
 }
 
-/** Draws a duplicate of the standby's database. */
+/** Draws a duplicate of the standby's database and logs. */
 export function DuplicateDisk({ mailboxes, isInUse }: DuplicateDiskProps): VNode {
   return (
     <span
@@ -59,7 +59,13 @@ export function DuplicateDisk({ mailboxes, isInUse }: DuplicateDiskProps): VNode
       data-tone="online"
       data-in-use={isInUse || undefined}
     >
-      <b class="disk-name">Duplicate</b> <Mailboxes mailboxes={mailboxes} />
+      <b class="disk-name">Duplicate</b>{' '}
+      <span class="duplicate-files">
+        <Mailboxes mailboxes={mailboxes} />{' '}
+        <span class="log-box" data-state="safe">
+          logs
+        </span>
+      </span>
     </span>
   );
 }
