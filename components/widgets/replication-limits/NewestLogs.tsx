@@ -11,6 +11,7 @@ const PITCH = 45;
 const FLOORS = { old: 88, new: 208 } as const;
 const LEFT = { shared: 32, discarded: 243 } as const;
 const GAP = 7;
+const DRAFT = { kind: 'edit', fate: 'lost' } as const;
 
 interface LogRowProps {
   readonly x: number;
@@ -74,12 +75,7 @@ export function NewestLogs({ count, last, isReplaced }: NewestLogsProps): VNode 
   const description = isReplaced
     ? `NODE1 has discarded its ${range}, with your draft, and has copied NODE2’s instead.`
     : `Both nodes have ${range}, but with different contents. Only NODE1 has your draft.`;
-  const old = {
-    y: FLOORS.old,
-    numbers,
-    state: 'lost',
-    change: { kind: 'edit', fate: 'lost' },
-  } as const;
+  const old = { y: FLOORS.old, numbers, state: 'lost', change: DRAFT } as const;
   const mail = { x: xOf(shared.length), numbers, change: { kind: 'message' } } as const;
   return (
     <Drawing {...SIZE} description={description}>

@@ -116,10 +116,7 @@ export function ReplayLagDrawing({
   const deletion = isPreview ? '' : ` The deletion ${place}.`;
   const middle = QUEUE.top + QUEUE.height / 2;
   return (
-    <Drawing
-      {...SIZE}
-      description={`The lag is ${lag}. The replay queue holds ${queue}.${deletion}`}
-    >
+    <Drawing {...SIZE} description={`A lag of ${lag} keeps ${queue} in the queue.${deletion}`}>
       <Database x={54} y={2} label="SERVER1" hasKim={isPreview ? undefined : false} />
       <ServerShape x={28} y={66} width={329} height={148} label="STANDBY" isActive={false} />
       <Line
