@@ -44,6 +44,7 @@ function Database({ x, y, label, hasKim }: DatabaseProps): VNode {
 
 /** The queue has one tile for each hour of logs, and is as long as the longest lag. */
 const QUEUE = { left: 48, top: 107, height: 24, pitch: 10, hours: 24 } as const;
+const MIDDLE = QUEUE.top + QUEUE.height / 2;
 const xOf = (hour: number): number => QUEUE.left + hour * QUEUE.pitch;
 const INSET = { x: 136, y: 94, width: 208, height: 54, rows: 3, pitch: 11.8 } as const;
 
@@ -114,13 +115,12 @@ export function ReplayLagDrawing({
   const place = hasKim ? 'is still in the queue' : 'has been replayed';
   const note = hasKim ? ['Activating STANDBY', 'replays the deletion'] : ['The deletion', place];
   const deletion = isPreview ? '' : ` The deletion ${place}.`;
-  const middle = QUEUE.top + QUEUE.height / 2;
   return (
     <Drawing {...SIZE} description={`A lag of ${lag} keeps ${queue} in the queue.${deletion}`}>
       <Database x={54} y={2} label="SERVER1" hasKim={isPreview ? undefined : false} />
       <ServerShape x={28} y={66} width={329} height={148} label="STANDBY" isActive={false} />
       <Line
-        path={`M14 48V${middle - 6}q0 6 6 6H${QUEUE.left - 2}`}
+        path={`M14 48V${MIDDLE - 6}q0 6 6 6H${QUEUE.left - 2}`}
         arrow="right"
         variant="active"
       />
@@ -152,7 +152,7 @@ export function ReplayLagDrawing({
         </text>
       </g>
       <Line
-        path={`M${xOf(hours) + 2} ${middle}H${end + 7}q6 0 6 6V159`}
+        path={`M${xOf(hours) + 2} ${MIDDLE}H${end + 7}q6 0 6 6V159`}
         arrow="down"
         variant="active"
       />
