@@ -45,7 +45,7 @@ export function logFileOf(
 }
 
 /** Returns one or more logs whose contents are not drawn. */
-export function stackOf(log: number, count: number, state: LogState): LogFileView {
+function stackOf(log: number, count: number, state: LogState): LogFileView {
   return { log, count, state, redeliverable: 0, messages: 0, edits: 0, deletions: 0 };
 }
 
