@@ -2,7 +2,11 @@ import type { ValueWithCause, EventId } from '../../core/kernel/value-with-cause
 import type { Instant, Milliseconds } from '../../core/kernel/instant.ts';
 import type { ScheduledTaskTarget } from '../../core/scenario/components.ts';
 import type { ReadContext, Node, RunContext, World } from '../../subsystem.ts';
-import { getResponsiveMembers, isServiceResponsive } from '../../cluster/membership/members.ts';
+import {
+  getResponsiveMembers,
+  isServiceResponsive,
+  peerStateOf,
+} from '../../cluster/membership/members.ts';
 import { canReachNode } from '../../hardware/reachability.ts';
 
 /** The number of the newest log when a scenario begins. */
@@ -156,9 +160,11 @@ export function partitionMembersIfStable(context: RunContext, partition: number)
   const isUnsettled = members.some(
     (node) =>
       node.membershipStage.value !== 'settled' ||
-      world.nodes.some(
-        (other) =>
-          other.service.value === 'joining' && canReachNode(plan, world, node, other).holds,
+      // A change must reach every member, so one that is cut off has to be removed first.
+      world.nodes.some((other) =>
+        canReachNode(plan, world, node, other).holds
+          ? other.service.value === 'joining'
+          : other !== node && peerStateOf(node, other).value === 'up',
       ),
   );
   return isUnsettled ? [] : members;

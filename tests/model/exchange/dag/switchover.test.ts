@@ -64,6 +64,14 @@ test('a single survivor has quorum with the alternate witness after a restart (R
   });
 });
 
+test('a failover just after the cut does not reach the other site (Active Manager)', () => {
+  const { run } = endOf('dag-two-sites', '0s power-off MBX2', '5m cut link', '5m fail DB4.MBX1');
+  const kinds = run.execution.occurrences
+    .filter(({ at }) => at >= run.plan.scenario.start + 300_000)
+    .map(({ kind }) => kind);
+  expect(kinds.indexOf('copy-selected')).toBeGreaterThan(kinds.indexOf('node-removed'));
+});
+
 test('a site mounts without the logs that were written after the cut, and the reader is told of the loss (Active Manager)', () => {
   const lines = [
     '0s cut link',
