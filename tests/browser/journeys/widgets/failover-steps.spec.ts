@@ -16,8 +16,11 @@ test('A reader moves through both runs of the sequence, resets it and plays it @
     await slider.press(key);
     await expectParts(figure, { [REFUSAL]: { reached } });
   }
-  await figure.getByRole('group', { name: 'Run' }).getByRole('button').last().click();
-  await slider.press('End');
+  const secondRun = figure.getByRole('group', { name: 'Run' }).getByRole('button').last();
+  await secondRun.click();
+  await expect(secondRun).toHaveAttribute('aria-pressed', 'true');
+  // In this run, NODE2 has the group until it loses the arbitration.
+  await slider.press('Home');
   await new PlayerDriver(page, 'sequence').expectState({ owner: 'NODE2', playing: false });
 
   await pressTool(figure, 'Reset');
