@@ -10,6 +10,7 @@ import {
 import { isServiceResponsive, peerStateOf } from '../cluster/membership/members.ts';
 import {
   availabilityGroupInReplicaPartition,
+  availabilityGroupResourceOf,
   isReplicaResponsive,
   getPrimaryReplica,
   isSynchronousPair,
@@ -28,6 +29,7 @@ import {
 } from './synchronization.ts';
 import { commitsOutside, confirmedCommitCount } from './branches.ts';
 import { commitsSharedWith } from './forced-failover.ts';
+import { getGroupState, partitionOfNodes } from '../cluster/partition.ts';
 
 /** The status of a replica as an administrator would see it. */
 export interface ReplicaReport {
@@ -88,11 +90,20 @@ function isLossOfPrimaryUnnoticed(replica: Replica<ReadContext>): boolean {
   );
 }
 
+/** Returns the branch that a reunion would keep: that of the newest cluster that is running. */
+function winningBranchIn({ plan, world }: ReadContext): number {
+  const members = world.nodes.filter(({ service }) => service.value === 'running');
+  const { group } = availabilityGroupResourceOf(plan);
+  return members.length > 0
+    ? getGroupState(partitionOfNodes(world, members), group).branch
+    : world.kept.branch;
+}
+
 /** Reports on every replica at a given time, in scenario order. */
 export function replicaReportsAt(plan: Plan, world: World, at: Instant): readonly ReplicaReport[] {
   if (world.sqlServers.length === 0) return [];
   const readContext = { plan, world, at };
-  const { branch } = world.kept;
+  const branch = winningBranchIn(readContext);
   return listReplicas(readContext).map((replica) => {
     const { sql, node } = replica;
     const hasPrimary = isPrimaryOnline(replica).holds;
@@ -123,9 +134,15 @@ export function replicaReportsAt(plan: Plan, world: World, at: Instant): readonl
   });
 }
 
-/** Counts the commits that a superseded primary has confirmed, but that are not yet counted as lost. */
-export function supersededCommitsAt(plan: Plan, world: World, at: Instant): number {
-  return commitsOutside({ plan, world, at }, world.kept.branch) - world.kept.lostCommits;
+/**
+ * Counts the commits that a reunion would give up, if an old primary has confirmed any since a forced
+ * failover. Otherwise returns 0, because the failover's own loss is the whole loss.
+ */
+export function contestedCommitsAt(plan: Plan, world: World, at: Instant): number {
+  const context = { plan, world, at };
+  const { branch, lostCommits } = world.kept;
+  const isContested = world.branches.length > 1 && commitsOutside(context, branch) > lostCommits;
+  return isContested ? commitsOutside(context, winningBranchIn(context)) : 0;
 }
 
 /** The status of one SQL Server or cluster timeout, such as the lease or the health check. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { runTimedActions } from '#authoring';
 import { parseDuration, planOf, replicaReportsAt } from '#model';
-import { runCostAt } from '#presentation';
+import { endingAt, runCostAt } from '#presentation';
 import { loadTestScenario } from '../support/test-scenarios.ts';
 
 const plan = planOf(loadTestScenario('replicas-in-two-sites'));
@@ -21,6 +21,8 @@ function runOf(...lines: readonly string[]) {
     reportsAt: (when: string) =>
       replicaReportsAt(plan, run.worldAt(instantOf(when)), instantOf(when)),
     costAt: (when: string) => runCostAt(run, instantOf(when)),
+    nextActionAt: (when: string) =>
+      endingAt(run.extendedTo(instantOf(when)), instantOf(when)).next?.action,
     frameAt: (when: string) => run.frameAt(instantOf(when)),
   };
 }
@@ -64,6 +66,21 @@ describe.each([
     });
   },
 );
+
+test('if the forced node stops before the link returns, its own commits are the ones at risk', () => {
+  const run = runOf(...FORCED, '15m power-off SQL3');
+  const own = run.reportsAt('20m').map(({ ownCommits }) => ownCommits);
+  expect(own.map(Boolean)).toEqual([false, false, true]);
+  expect(run.costAt('20m')).toMatchObject({ lost: { commits: 0 }, atRisk: { commits: own[2] } });
+});
+
+test.each([
+  ['two clusters without a forced failover', FORCED.slice(0, 2)],
+  ['two primaries', FORCED],
+  ['a first primary that is powered off', [...FORCED, '15m power-off SQL1']],
+])('the repair of %s starts with the link', (_, lines) => {
+  expect(runOf(...lines).nextActionAt('20m')).toBe('mend link');
+});
 
 test('an asynchronous primary does not wait for a synchronous secondary (Availability modes)', () => {
   const run = runOf(...FORCED, '20m mend link', '25m resume-copy SQL1.sql', '1h hang SQL1.sql');

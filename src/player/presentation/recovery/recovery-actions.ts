@@ -14,10 +14,11 @@ import { siteSwitchoversOf, withSiteFaults } from './sites.ts';
 import { hasCopyIn, isActiveStorage } from './storage-roles.ts';
 import { isOnline, lossBetween, situationAt, tryAction, type Situation } from './trial.ts';
 import { readyTimeOf } from './waits.ts';
+import { isSplitBrain } from '../state/service-state.ts';
 
 /*
  * Finds the actions that end an outage which does not recover automatically. The search tries
- * repair actions on copies of the simulation and ranks them by data loss, removed copies, hours
+ * repair actions on copies of the simulation and ranks them by split-brain, data loss, removed copies, hours
  * of downtime, and then the other redundancy that they give up. It suggests only sequences that
  * restored the service when simulated.
  */
@@ -121,6 +122,7 @@ class RecoverySearch {
     const removalsOf = ({ buttons }: Trial): number =>
       buttons.filter((button) => verbOf(button) === 'remove-copy').length;
     return (
+      Number(isSplitBrain(a.world)) - Number(isSplitBrain(b.world)) ||
       this.#lossOf(a) - this.#lossOf(b) ||
       removalsOf(a) - removalsOf(b) ||
       hoursOf(a) - hoursOf(b) ||

@@ -47,6 +47,20 @@ describe.each(['dag-dac', 'dag-with-fixed-votes'])(
       expect(members).not.toContain('MBX3');
     });
 
+    test('survivors that restart do not join a cluster of the members that they evicted', () => {
+      const stop = ['1h power-off MBX3', '1h power-off MBX4', '70m repair share', '70m mend link'];
+      const start = [
+        '70m power-on MBX1',
+        '70m power-on MBX2',
+        '90m power-on MBX3',
+        '90m power-on MBX4',
+      ];
+      expect(after(...stop, ...start)).toMatchObject({
+        service: 'online',
+        members: ['MBX3', 'MBX4'],
+      });
+    });
+
     test('a switchback gives every member and the first witness their votes again', () => {
       const repairs = ['1h repair share', '1h mend link', '1h power-on MBX1', '1h power-on MBX2'];
       const { members, voters } = after(...repairs, '2h take-back MBX1', '2h take-back MBX2');
