@@ -75,4 +75,4 @@ mistake:
   explanation: >-
     Without the cable, the IP address fails on NODE2 and EXMBX returns to NODE1. Mail comes back, so the move seems to
     have worked until the power is cut.
-explainedIn: /articles/single-copy-clusters/#public-and-private-networks
+explainedIn: /articles/single-copy-clusters/#planned-handoff-compared-with-failover
