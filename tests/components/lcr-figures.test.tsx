@@ -95,6 +95,13 @@ test('the bar draws the steps to scale, and marks the draft as safe after the in
   expect(count('.step-track rect[data-safe="true"]')).toBe(1);
 });
 
+test('a screen reader gets the time at which the draft is safe', () => {
+  renderOneChange({ after: 'write' });
+  const { elapsed } = journey.steps.find(({ id }) => id === 'inspect') ?? {};
+  const names = screen.getAllByRole('img').map((image) => image.getAttribute('aria-label'));
+  expect(names).toContainEqual(expect.stringContaining(String(elapsed)));
+});
+
 test('if the database disk fails, the whole bar is safe', () => {
   renderOneChange({ after: 'write', disk: 'database' });
   expect(count('.step-track rect[data-safe="false"], .safe-mark')).toBe(0);
