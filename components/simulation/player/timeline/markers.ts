@@ -54,7 +54,8 @@ export function markersOf(episode: Episode, limit = Infinity): readonly Marker[]
   const latest = moments.toReversed();
   const [lastAction, ...earlierActions] = recoveryActionsOf(episode);
   const essential = [
-    moments.find(({ role }) => role === 'fault') ?? moments[0],
+    // The downtime counts from the action after the set-up, so its time has to be on the timeline.
+    moments.find(({ role }) => role === 'fault') ?? moments.find(({ isSetUp }) => !isSetUp),
     lastAction,
     latest.find(({ role }) => role === 'recovery'),
     ...latest.filter(({ role }) => role === 'fault'),
