@@ -58,9 +58,10 @@ interface TallyProps {
   /** The name of the site that the tally stands under. */
   readonly siteName: string | undefined;
   readonly hasOtherPartitions: boolean;
+  readonly hasMarkers: boolean;
 }
 
-function Tally({ tally, siteName, hasOtherPartitions }: TallyProps): VNode {
+function Tally({ tally, siteName, hasOtherPartitions, hasMarkers }: TallyProps): VNode {
   const { verdict, tone, counted, site, countText } = tally;
   return (
     <div
@@ -70,7 +71,7 @@ function Tally({ tally, siteName, hasOtherPartitions }: TallyProps): VNode {
       data-votes={counted}
       data-side={siteName && site}
     >
-      {!countText && <VoteMarkers {...tally} />}
+      {hasMarkers && !countText && <VoteMarkers {...tally} />}
       <span class="tally-text">
         <span>
           {hasOtherPartitions &&
@@ -99,13 +100,15 @@ function Minorities({ tallies }: Pick<TalliesProps, 'tallies'>): VNode {
 interface TalliesProps {
   readonly tallies: readonly TallyView[];
   readonly sites: readonly { readonly name: string; readonly nodes: readonly string[] }[];
+  /** False if the servers draw the votes. */
+  readonly hasMarkers?: boolean;
 }
 
 /**
  * Counts each partition's votes under its site. Partitions that are not sites name their members.
  * If there are many, those without quorum share one entry.
  */
-export const Tallies = memo(({ tallies, sites }: TalliesProps): VNode => {
+export const Tallies = memo(({ tallies, sites, hasMarkers = true }: TalliesProps): VNode => {
   const viable = tallies.filter(({ tone }) => tone !== 'failed');
   const shown = tallies.length > MAX_TALLIES ? viable.slice(0, MAX_TALLIES) : tallies;
   const others =
@@ -132,6 +135,7 @@ export const Tallies = memo(({ tallies, sites }: TalliesProps): VNode => {
           tally={tally}
           siteName={isBySite ? sites[tally.site]?.name : undefined}
           hasOtherPartitions={tallies.length > 1}
+          hasMarkers={hasMarkers}
         />
       ))}
       {!startsWithMinority && minorities}

@@ -1,4 +1,4 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import type { WitnessView } from '#presentation';
 import { Padlock } from '../../../design-picture/Padlock.tsx';
 import { Label, Part } from '../Part.tsx';
@@ -14,6 +14,8 @@ interface WitnessProps {
   readonly isLocked?: boolean;
   /** True if the state needs no words until the text or the reader asks. */
   readonly isRoutine?: boolean;
+  /** Replaces the vote's badge. */
+  readonly children?: ComponentChildren;
 }
 
 /** Draws the witness in a box of its own, because it is not on any of the nodes. */
@@ -25,6 +27,7 @@ export function Witness({
   vote,
   isLocked,
   isRoutine,
+  children = <Vote state={vote} />,
 }: WitnessProps): VNode {
   const mark = tone === 'failed' ? '✕ ' : '';
   return (
@@ -35,7 +38,7 @@ export function Witness({
       <b>
         <Label full={title} short={shortTitle} />
       </b>{' '}
-      <Vote state={vote} />{' '}
+      {children}{' '}
       <i class={isRoutine ? 'routine' : undefined}>
         <Label full={mark + statusText} short={mark + shortStatusText} />
       </i>

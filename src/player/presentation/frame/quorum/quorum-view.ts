@@ -46,4 +46,6 @@ export interface QuorumView {
   /** The state of each voter's vote, by ID. A node or witness without a vote has no entry. */
   readonly votes: Readonly<Partial<Record<string, VoteView['state']>>>;
   readonly tallies: readonly TallyView[];
+  /** A DAG's alternate witness while it is a voter, with the index of its site. */
+  readonly alternateWitness: { readonly site: number; readonly vote: VoteView['state'] } | null;
 }

@@ -1,4 +1,10 @@
-import { usesDynamicQuorum, type Execution, type Plan, type World } from '#model';
+import {
+  ALTERNATE_WITNESS,
+  usesDynamicQuorum,
+  type Execution,
+  type Plan,
+  type World,
+} from '#model';
 import { diagramNameOf } from '../diagram-names.ts';
 import type { QuorumView, TallyView, VoteView } from './quorum-view.ts';
 import {
@@ -62,7 +68,12 @@ export function quorumView(execution: Execution, world: World): QuorumView | nul
       ? found.toSorted((a, b) => positionOf(a) - positionOf(b))
       : [{ members: [], votes: votesOfMembers(plan, world, []) }];
   const voters = partitions.flatMap(({ votes }) => votes.voters);
+  const site = [world, ...world.partitions].find(({ voters: { value } }) =>
+    value.includes(ALTERNATE_WITNESS),
+  )?.alternateWitnessSite;
   return {
+    alternateWitness:
+      typeof site === 'number' ? { site, vote: voteStateOf(ALTERNATE_WITNESS, partitions) } : null,
     votes: Object.fromEntries(voters.map(({ id }) => [id, voteStateOf(id, partitions)])),
     tallies: partitions.map((partition) => tallyOf(plan, partition, partitions)),
   };
