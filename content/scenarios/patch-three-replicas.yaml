@@ -12,7 +12,7 @@ replicas:
   - { node: SQL3, commits: asynchronous }
 try:
   - id: primary-last
-    label: Restart SQL3 and SQL2, fail over, then SQL1
+    label: Restart SQL3, then SQL2, fail over, then restart SQL1
     ending: Only the planned failover interrupted writes.
     do: [0s restart SQL3, 7m restart SQL2, 14m fail-over SQL2.sql, 15m restart SQL1]
     expect: [{ outage: { atLeast: 5s, atMost: 6s } }, { at: 25m, service: online, owner: SQL2 }]

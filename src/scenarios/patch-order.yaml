@@ -12,7 +12,7 @@ replicas:
   - { node: SQL3, commits: asynchronous }
 try:
   - id: primary-last
-    label: 'Recommended: restart SQL3 and SQL2, fail over to SQL2, then restart SQL1'
+    label: 'Recommended: restart SQL3, then SQL2, fail over to SQL2, then restart SQL1'
     ending: Only the planned failover interrupted writes.
     do: [0s restart SQL3, 2m restart SQL2, 5m fail-over SQL2.sql, 6m restart SQL1]
     expect: [{ outage: { atLeast: 5s, atMost: 6s } }, { at: 10m, service: online, owner: SQL2 }]
