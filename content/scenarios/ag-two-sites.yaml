@@ -16,3 +16,7 @@ try:
     label: Power off the first site, then force failover to SQL3
     do: [0s power-off SQL1, 0s power-off SQL2, 10m force-quorum SQL3, 11m force-failover SQL3.sql]
     expect: [{ at: 659s, service: down }, { at: 12m, service: online, owner: SQL3 }]
+  - id: two-primaries
+    label: Cut the link, then force failover while the first site runs
+    do: [0s cut link, 10m force-quorum SQL3, 11m force-failover SQL3.sql]
+    expect: [{ at: 12m, service: online, owner: SQL1 }]

@@ -12,6 +12,6 @@ export interface RequestRouteView {
 export interface TrafficView {
   /** True while the users send no requests, as at night. */
   readonly isIdle: boolean;
-  /** Only a database availability group has more than one route. */
+  /** Only a DAG, or an availability group with two primary replicas, has more than one route. */
   readonly routes: readonly RequestRouteView[];
 }
