@@ -48,6 +48,7 @@ const PHRASES: Readonly<Record<PartName, string>> = {
   'primary replica': 'primary replica',
   members: '(?:cluster )?membership',
   permission: 'permission',
+  'commit path': 'commit path',
   updates: '(?:old|new) version',
   'error log': 'error log',
   lease: 'lease(?: timeout)?',
