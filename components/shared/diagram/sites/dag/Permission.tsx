@@ -29,7 +29,7 @@ export function MountKey({
   );
 }
 
-/** Draws the members' request for permission, as far as the cut or the silent member that stops it. */
+/** Draws the members' request for permission, as far as a member that has it, or the cut or silent member that stops it. */
 export function PermissionRequest({
   frame,
   permission,
@@ -37,32 +37,44 @@ export function PermissionRequest({
   frame: Frame;
   permission: PermissionView;
 }): VNode {
-  const { askers, unreachable } = permission;
-  const [silent] = unreachable;
-  if (!silent) return <div class="permission-request" />;
-  const { centreOf, linkCentre } = centresOf(frame);
+  const { askers, giver, unreachable } = permission;
+  const asked = giver ?? unreachable[0];
+  if (!asked) return <div class="permission-request" />;
+  const { centreOf, linkCentre, slot } = centresOf(frame);
+  // A line leaves its server beside the vote.
+  const portOf = (id: string): number => Number((centreOf(id) + 0.2 * slot).toFixed(3));
   const isBeyondCut =
     !frame.isLinked &&
-    frame.sites.some(({ nodes }) => nodes.includes(silent) !== nodes.includes(askers[0] ?? ''));
-  const stop = isBeyondCut ? linkCentre : centreOf(silent);
-  const beyond = unreachable.map((id) => `M${stop} 1H${centreOf(id)}V0`);
+    frame.sites.some(({ nodes }) => nodes.includes(asked) !== nodes.includes(askers[0] ?? ''));
+  const stop = isBeyondCut ? linkCentre : portOf(asked);
+  const namesOf = (ids: readonly string[]): string =>
+    describeList(ids.map((id) => getById(frame.nodes, id).name));
+  const beyond = unreachable.map((id) => `M${stop} 1H${portOf(id)}V0`);
   return (
     <div class="permission-request">
       {fitsOneRow(frame) && (
         <svg aria-hidden="true">
           <svg viewBox="0 0 1 1" preserveAspectRatio="none">
             <path class="unsent" d={beyond.join('')} />
-            <path d={askers.map((id) => `M${centreOf(id)} 0V1H${stop}`).join('')} />
+            <path
+              d={askers.map((id) => `M${portOf(id)} 0V1H${stop}${giver ? 'V0' : ''}`).join('')}
+            />
           </svg>
-          <svg x={percent(stop)} y="100%">
-            <circle r="11" />
-            <path d="m-4.5-4.5 9 9m0-9-9 9" />
-          </svg>
+          {giver ? (
+            <svg x={percent(stop)}>
+              <path d="m-6 8 6-7 6 7" />
+            </svg>
+          ) : (
+            <svg x={percent(stop)} y="100%">
+              <circle r="11" />
+              <path d="m-4.5-4.5 9 9m0-9-9 9" />
+            </svg>
+          )}
         </svg>
       )}
       <span>
-        They ask for permission.{' '}
-        <b>No answer from {describeList(unreachable.map((id) => getById(frame.nodes, id).name))}</b>
+        {askers.length > 1 ? 'They ask' : `${namesOf(askers)} asks`} for permission.{' '}
+        {!giver && <b>No answer from {namesOf(unreachable)}</b>}
       </span>
     </div>
   );

@@ -29,7 +29,9 @@ export interface PermissionView {
   /** The IDs of the running members that may mount databases, and of those that may not. */
   readonly holders: readonly string[];
   readonly askers: readonly string[];
-  /** The IDs of the members that the first asker cannot reach. */
+  /** The ID of a holder that the first asker can reach. */
+  readonly giver: string | undefined;
+  /** Without such a holder, the IDs of the members that the first asker cannot reach. */
   readonly unreachable: readonly string[];
 }
 
@@ -67,11 +69,14 @@ export function permissionViewOf(plan: Plan, world: World): PermissionView | nul
   if (plan.scenario.parameters.datacenterActivationMode !== 1) return null;
   const running = world.nodes.filter(isUp);
   const askers = running.filter(({ mayMount }) => !mayMount.value);
+  const holders = running.filter((node) => !askers.includes(node));
+  const giver = holders.findLast((node) => reaches(plan, world, askers[0], node));
   const unreachable = world.nodes.filter(
-    (node) => askers[0] && !reaches(plan, world, askers[0], node),
+    (node) => askers[0] && !giver && !reaches(plan, world, askers[0], node),
   );
   return {
-    holders: running.filter((node) => !askers.includes(node)).map(({ id }) => id),
+    holders: holders.map(({ id }) => id),
+    giver: giver?.id,
     askers: askers.map(({ id }) => id),
     unreachable: unreachable.map(({ id }) => id),
   };
