@@ -4,6 +4,7 @@ import { hiddenLabelsOf } from '../../support/hidden-labels.ts';
 import { messageProblemsOf } from '../../support/panel.ts';
 import { pinnedFitProblemsOf } from '../../support/pinned-fit.ts';
 import { createScreenReaderTest } from '../../support/screen-reader-text.ts';
+import { crossedLabelsOf } from './crossed-labels.ts';
 import { loosePathsOf } from './loose-paths.ts';
 import { all, figureOf, isPinned, isVisible } from './page.ts';
 
@@ -15,17 +16,19 @@ const isForScreenReaders = createScreenReaderTest();
 /** Many cues show the same drawing, and testing its labels is the slowest check. */
 const soundDrawings = new Set<string>();
 
-export function diagramProblemsOf(diagram: Element): string[] {
-  const withheld = diagram.closest('[data-withheld]')?.getAttribute('data-withheld');
-  const drawing = [diagram.clientWidth, diagram.clientHeight, withheld, diagram.outerHTML].join();
+function drawingProblemsOf(root: Element, checks: readonly (typeof labelProblemsOf)[]): string[] {
+  const withheld = root.closest('[data-withheld]')?.getAttribute('data-withheld');
+  const drawing = [root.clientWidth, root.clientHeight, withheld, root.outerHTML].join();
   if (soundDrawings.has(drawing)) return [];
   // Otherwise each check would restyle the figure twice. The sweep uses no pointer.
-  diagram.closest('figure')?.toggleAttribute('data-hit-test', true);
-  const checks = [labelProblemsOf, hiddenLabelsOf, loosePathsOf];
-  const problems = checks.flatMap((check) => check(diagram, isForScreenReaders));
+  root.closest('figure')?.toggleAttribute('data-hit-test', true);
+  const problems = checks.flatMap((check) => check(root, isForScreenReaders));
   if (problems.length === 0) soundDrawings.add(drawing);
   return problems;
 }
+
+export const diagramProblemsOf = (diagram: Element): string[] =>
+  drawingProblemsOf(diagram, [labelProblemsOf, hiddenLabelsOf, crossedLabelsOf, loosePathsOf]);
 
 function scrolls(element: Element): boolean {
   const { overflowY, paddingBottom } = getComputedStyle(element);
