@@ -115,7 +115,7 @@ export function SplitBrainDiagram({ picture, hasTraffic = false }: PictureProps)
       mode={hasTraffic ? 'animated' : 'still'}
       description={describeSplitBrainPicture(picture)}
     >
-      <div class="two-columns node-pair" data-elastic>
+      <div class="two-columns node-pair" data-elastic data-lease={lease && ''}>
         {partition && (
           <b class="partition-line" data-extent={partition}>
             Partition

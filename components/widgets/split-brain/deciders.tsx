@@ -1,6 +1,7 @@
 // The bottom row of the diagram: the parts that decide which node may be active.
 import type { VNode } from 'preact';
 import {
+  ETCD_MACHINES,
   SERVING_NODE_LABELS,
   type FencingPicture,
   type LeasePicture,
@@ -69,12 +70,20 @@ export function OwnTimers({ patroni, watchdog, seconds }: LeasePicture): VNode {
   );
 }
 
-/** Draws the lease in etcd, and the renewal that resets it and NODE1's timers. */
+/** Draws etcd's machines and the lease that they store, and the renewal that resets it and NODE1's timers. */
 export function Etcd({ holder, lease, renewal }: LeasePicture): VNode {
   return (
     <div class="deciders etcd">
       <span class="witness-box" data-place="1" data-tone={lease?.tone ?? 'failed'}>
         <b>etcd</b>
+        <svg class="etcd-machines" viewBox={`0 0 ${20 * ETCD_MACHINES} 22`}>
+          {Array.from({ length: ETCD_MACHINES }, (_, index) => (
+            <g key={index} transform={`translate(${20 * index + 2} 1)`}>
+              <path d="M0 0h16v20H0zM0 4h16M0 8h16" />
+              <circle cx="8" cy="14" r="3" />
+            </g>
+          ))}
+        </svg>
         {lease ? (
           <>
             <Padlock />

@@ -22,7 +22,7 @@ export function Timer({ countdown, name, scale = countdown.limit }: TimerProps):
         <rect x={share(limit - left)} width={share(left)} />
         {limit < scale && tone !== 'offline' && tone !== 'failed' && (
           <text x={share((limit + scale) / 2)} y="50%">
-            {scale - limit > 5 && <tspan class="if-wide">{scale - limit} s </tspan>}gap
+            gap
           </text>
         )}
       </svg>

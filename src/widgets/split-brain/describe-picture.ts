@@ -1,7 +1,7 @@
 // The diagram's text alternative.
 import type { FencingPicture } from './fencing.ts';
 import { describeServingNodes, SERVING_NODE_LABELS as NAMES } from './labels.ts';
-import type { LeasePicture } from './lease.ts';
+import { ETCD_MACHINES, type LeasePicture } from './lease.ts';
 import type { SplitBrainPicture } from './picture.ts';
 import type { SentinelsPicture } from './sentinels.ts';
 import type { Delivery } from './types.ts';
@@ -26,6 +26,7 @@ const describeFencing = ({ devices, messages, confirmation }: FencingPicture): S
 ];
 
 const describeLease = ({ holder, lease, renewal, patroni, watchdog }: LeasePicture): Sentences => [
+  `etcd runs on ${ETCD_MACHINES} other machines`,
   lease ? `${NAMES[holder]} holds the lease in etcd. ${lease.text}` : 'etcd is not responding',
   renewal && `NODE1’s renewal ${FATES[renewal]}`,
   `Patroni on NODE1: ${patroni.text}`,

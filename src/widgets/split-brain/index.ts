@@ -17,7 +17,7 @@ export { SERVING_NODE_LABELS, describeServingNodes, SETTING_LABELS } from './lab
 export { secondsServedBy, splitBrainLanesOf } from './lanes.ts';
 export { describeSplitBrainPicture } from './describe-picture.ts';
 export type { FencingPicture } from './fencing.ts';
-export type { LeasePicture } from './lease.ts';
+export { ETCD_MACHINES, type LeasePicture } from './lease.ts';
 export type { SentinelsPicture } from './sentinels.ts';
 export { splitBrainPictureAt } from './picture.ts';
 export type { SplitBrainPicture } from './picture.ts';

@@ -18,7 +18,7 @@ function serviceDisplayOf(nodes: NodePairState): StateDisplay {
 }
 
 function asGap(span: Lane['spans'][number]): Lane['spans'][number] {
-  return { ...span, text: `${span.to - span.from} s gap`, short: 'gap' };
+  return { ...span, tone: 'pending', text: `${span.to - span.from} s gap`, short: 'gap' };
 }
 
 /** Returns a lane for each node and one for the service, up to `end` seconds. */

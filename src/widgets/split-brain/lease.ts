@@ -22,6 +22,9 @@ export interface LeasePicture {
   readonly watchdog: Countdown | undefined;
 }
 
+/** The smallest etcd cluster that survives the loss of a machine. */
+export const ETCD_MACHINES = 3;
+
 const { lease: LEASE, renewal: RENEWAL, demotion: DEMOTION, watchdog: WATCHDOG } = PATRONI_TIMES;
 
 function countdownOf(limit: number, elapsed: number, running: string, expired: string): Countdown {
