@@ -26,7 +26,7 @@ export function VoteHistory({ steps }: { readonly steps: readonly VoteStep[] }):
   const isDynamic = steps.some(({ recalculated }) => recalculated);
   return (
     <div class="vote-history" data-dynamic={isDynamic}>
-      <span class="majority-key">majority</span>
+      <span class="majority-key">needed</span>
       <span>At the failure</span>
       {isDynamic && <span>Recalculated</span>}
       {steps.map(({ label, count, recalculated }) => (
