@@ -28,7 +28,8 @@ function markScene(
   const rows = `${figureRow}-${endRow}`;
   scene.setAttribute('data-pinned', rows);
   // A player's caption is in its More menu.
-  const caption = figure.querySelector('.simulation') ? null : figure.querySelector('figcaption');
+  const isPlayer = figure.querySelector('.simulation') && !figure.querySelector('.widget-controls');
+  const caption = isPlayer ? null : figure.querySelector('figcaption');
   if (caption) {
     // This copy scrolls with the text. It stays hidden in every other layout.
     const copy = h('p', { class: 'scene-caption', hidden: true }, plainTextOf(caption));

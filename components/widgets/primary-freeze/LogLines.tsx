@@ -20,7 +20,7 @@ export function LogLines({ race, elapsed }: { race: TimeoutRace; elapsed: Millis
           <span data-line={kind}>
             {text}
             {server === 'frozen' && after > due && (
-              <i> {`${Math.round((after - due) / 1_000)}\u00a0s late`}</i>
+              <i> {`logged ${Math.round((after - due) / 1_000)}\u00a0s late`}</i>
             )}
             {kind === 'cause' && <b> the cause</b>}
           </span>
