@@ -19,10 +19,10 @@ export function LogLines({ race, elapsed }: { race: TimeoutRace; elapsed: Millis
         const line = (
           <span data-line={kind}>
             {text}
+            {kind === 'cause' && <b> the cause</b>}
             {server === 'frozen' && after > due && (
               <i> {`logged ${Math.round((after - due) / 1_000)}\u00a0s late`}</i>
             )}
-            {kind === 'cause' && <b> the cause</b>}
           </span>
         );
         return (
