@@ -8,10 +8,12 @@ import {
   copyReplayQueueLength,
   isMounted,
   newestLogAtTime,
+  parseTimedAction,
   planOf,
   replicaReportsAt,
 } from '#model';
 import { narrateRun, runCostAt, type NarratedRun, type StackView } from '#presentation';
+import { cutLinkRuns } from '../../model/support/cut-link.ts';
 import { memoise } from '../../model/support/memoise.ts';
 import { actionLists, everyAction } from '../../model/support/random-runs.ts';
 import { runCount } from '../../model/support/run-count.ts';
@@ -44,16 +46,14 @@ const runsOn = memoise((id: string) => {
     });
 });
 
+const instantsOf = ({ execution, end }: NarratedRun) =>
+  new Set([...execution.occurrences.map(({ at }) => at), end, end + 600_000]);
+
 function checkRuns(scenarios: string[], check: (run: NarratedRun, at: number) => void) {
   return fc.assert(
     fc.property(fc.constantFrom(...scenarios).chain(runsOn), ([id, actions]) => {
       const run = narrateRun({ plan: planOf(loadBuiltInScenario(id)), actions });
-      const times = new Set([
-        ...run.execution.occurrences.map(({ at }) => at),
-        run.end,
-        run.end + 600_000,
-      ]);
-      for (const at of times) check(run, at);
+      for (const at of instantsOf(run)) check(run, at);
     }),
     { numRuns: runCount(60) },
   );
@@ -61,6 +61,12 @@ function checkRuns(scenarios: string[], check: (run: NarratedRun, at: number) =>
 
 const countOf = ({ bracket }: StackView, state: string) =>
   bracket?.state === state ? bracket.count : 0;
+
+const gapOf = (stack: StackView) => countOf(stack, 'missing') || countOf(stack, 'newer');
+
+/** True if the stack has a loss or a branch, beside which it may leave its gap uncounted. */
+const hasForked = ({ bands, branch }: StackView) =>
+  branch !== undefined || bands.some(({ state }) => state === 'lost');
 
 function expectWhole({ bands, height }: StackView) {
   const edges = bands.flatMap(({ top, bottom }) => [top, bottom]);
@@ -76,19 +82,70 @@ function expectCount(isCounted: boolean, drawn: number | null, modelled: number 
 const eventsUntil = ({ execution }: NarratedRun, at: number) =>
   execution.occurrences.filter((event) => event.at <= at);
 
+/** Compares each branch with the model's commits, and returns the states of the branches. */
+function expectBranches(run: NarratedRun, at: number) {
+  const branches = run.frameAt(at).replicas?.replicas.map(({ stack }) => stack.branch) ?? [];
+  const states = branches.map((branch) => branch?.bands[0]?.state);
+  const reports = replicaReportsAt(run.plan, run.worldAt(at), at);
+  // After several forced failovers, a branch has only the commits since the latest fork.
+  if (eventsUntil(run, at).filter(({ kind }) => kind === 'failover-forced').length > 1) return [];
+  for (const [index, { ownCommits, canCommit, isSuperseded }] of reports.entries()) {
+    const isAbandoned = states[index] === 'only-here' || states[index] === 'first-side';
+    const count = branches[index]?.bracket?.count;
+    expect(isAbandoned ? count : 0).toBe(ownCommits);
+    const rival = reports.find((other) => other.isSuperseded && other.canCommit);
+    expectCount(
+      rival !== undefined && canCommit && !isSuperseded,
+      count ?? 0,
+      rival?.commitsBehind,
+    );
+  }
+  return states;
+}
+
+test('a fork counts the commits of each side of a cut link, also with two primary replicas', async () => {
+  const seen = new Set<string | undefined>();
+  const runs = cutLinkRuns.filter(({ plan }) => plan.scenario.replicas.length > 0);
+  await fc.assert(
+    fc.property(runs, fc.boolean(), ({ plan, actions, cut }, isForced) => {
+      // Few random runs complete a forced failover, so half of them get one, and then a repair.
+      const last = actions.at(-1)?.at ?? 0;
+      const site = plan.nodes.filter((_, index) => plan.siteOf[index] === 1);
+      const extra = [
+        [actions[cut]?.at ?? 0, `force-quorum ${site.join(' ')}`],
+        [(actions[cut]?.at ?? 0) + 30_000, `force-failover ${site[0]}.sql`],
+        [last + 60_000, 'mend link'],
+        [last + 300_000, `resume-copy ${plan.nodes[0]}.sql`],
+      ] as const;
+      const added = extra.map(([at, line]) => ({
+        at: at + 60_000,
+        action: parseTimedAction(plan, `0s ${line}`).action,
+      }));
+      const all = [...actions, ...(isForced ? added : [])].toSorted((a, b) => a.at - b.at);
+      const run = narrateRun({ plan, actions: all });
+      for (const at of instantsOf(run))
+        for (const state of expectBranches(run, at)) seen.add(state);
+    }),
+    { numRuns: runCount(60) },
+  );
+  expect([...seen]).toEqual(
+    expect.arrayContaining(['only-here', 'continued', 'first-side', 'second-side']),
+  );
+});
+
 test('a replica’s stack counts the commits that the model says are missing or lost', async () => {
   await checkRuns(['ag-three-replicas', 'ag-two-replicas', 'ag-no-witness'], (run, at) => {
     const stacks = run.frameAt(at).replicas?.replicas.map(({ stack }) => stack) ?? [];
     const reports = replicaReportsAt(run.plan, run.worldAt(at), at);
     for (const [index, stack] of stacks.entries()) {
       expectWhole(stack);
-      // Beside a loss, a stack may leave its gap uncounted.
       expectCount(
-        stack.losses.length === 0 || stack.bracket?.state === 'missing',
-        countOf(stack, 'missing'),
+        !hasForked(stack) || gapOf(stack) !== 0,
+        gapOf(stack),
         reports[index]?.commitsBehind,
       );
     }
+    expectBranches(run, at);
     // After several losses, the bracket has only the latest.
     expectCount(
       eventsUntil(run, at).filter(({ kind }) => kind === 'failover-forced').length < 2,
@@ -102,7 +159,7 @@ test('a DAG copy’s stack counts the logs that the model says are missing, queu
   await checkRuns(['dag', 'dag-late', 'dag-two-sites'], (run, at) => {
     const context = { plan: run.plan, world: run.worldAt(at) };
     const rows = run.frameAt(at).databases?.rows ?? [];
-    const lost = rows.map(({ logs, line }, database) => {
+    const lost = rows.map(({ logs }, database) => {
       const copies = context.world.databaseCopies.filter(
         (copy) => copy.database === database && logs[copy.id],
       );
@@ -116,8 +173,8 @@ test('a DAG copy’s stack counts the logs that the model says are missing, queu
           copyReplayQueueLength(context, copy, at),
         );
         expectCount(
-          stack.losses.length === 0 && line?.kind !== 'fork' && copies.some(isMounted),
-          countOf(stack, 'missing'),
+          !hasForked(stack) && copies.some(isMounted),
+          gapOf(stack),
           newest - newestLogAtTime(context, copy, at),
         );
         return countOf(stack, 'lost') ?? 0;

@@ -72,6 +72,53 @@ test('a copy that stops keeps its height while the others rise', () => {
   expect(late[1]?.level).toBeLessThan(early[1]?.level ?? 0);
 });
 
+test.each([
+  ['a synchronous', 1],
+  ['an asynchronous', 2],
+])(
+  '%s replica keeps its height each time that it stops, and rises as it catches up',
+  (_, index) => {
+    const sql = `SQL${index + 1}.sql`;
+    const actions = [`1m hang-service ${sql}`, `5m wake ${sql}`, `20m hang-service ${sql}`];
+    const topAt = (time: string) =>
+      topOfHeld(commitsOf('ag-three-replicas', time, ...actions)[index]);
+    const resting = topAt('0s') ?? 0;
+    expect(['75s', '4m', '19m', '25m'].map(topAt)).toEqual([resting, resting, resting, resting]);
+    expect(topAt('325s')).toBeLessThanOrEqual(resting);
+  },
+);
+
+// Microsoft, "Failover and failover modes": an automatic failover to a synchronised replica loses no data.
+test('commits made since a failover are newer than a stopped primary, and missing once it is back', () => {
+  const replicaAt = (time: string) =>
+    frameOf('ag-three-replicas', time, '0s hang SQL1', '10m wake SQL1').replicas?.replicas[0];
+  expect(replicaAt('5m')?.stack.bracket?.state).toBe('newer');
+  expect(replicaAt('680s')).toMatchObject({
+    tone: 'pending',
+    link: { from: 'SQL2', isCatchingUp: true },
+    stack: { bracket: { state: 'missing' } },
+  });
+});
+
+// Microsoft, "Perform a forced manual failover": a former primary that clients still reach causes a split-brain.
+test('two primary replicas each have a branch, until the old one is suspended and resumed', () => {
+  const actions = [
+    '0s cut link',
+    '10m force-quorum SQL3',
+    '11m force-failover SQL3.sql',
+    '15m mend link',
+    '20m resume-copy SQL1.sql',
+    '20m resume-copy SQL2.sql',
+  ];
+  const branchesAt = (time: string) =>
+    commitsOf('replicas-in-two-sites', time, ...actions).map(
+      ({ branch }) => branch?.bands[0]?.state,
+    );
+  expect(branchesAt('12m')).toEqual(['first-side', 'first-side', 'second-side']);
+  expect(branchesAt('18m')).toEqual(['only-here', 'only-here', 'continued']);
+  expect(branchesAt('30m')).toEqual([undefined, undefined, undefined]);
+});
+
 // Microsoft, Set-MailboxServer: GoodAvailability allows 6 missing logs.
 test('the limit crosses the missing logs of a copy that may not mount, until the loss is accepted', () => {
   const actions = ['0s power-off MBX3', '5m fail DB4.MBX1', '10m accept-loss DB4.MBX2'];
@@ -127,16 +174,16 @@ test('a deletion enters a replay queue at the top, and leaves it early through a
 });
 
 test('a short band keeps the scale beside a long one, which is broken', () => {
-  const held = (to: number) => ({
-    ranges: [{ state: 'held', after: -Infinity, to } as const],
-    bracket: null,
-  });
+  const lacking = (after: number) => {
+    const gap = { state: 'missing', after, to: 9_025, text: '', isCounted: true } as const;
+    const held = { state: 'held', after: -Infinity, to: after } as const;
+    return { ranges: [held, gap], stoppedAt: after, bracket: gap };
+  };
   const scale = { unit: 'commit', itemsPerSlip: 10, base: 4, room: 8 } as const;
-  const [newest] = layOutStacks(scale, [held(9_025), held(9_000), held(0)]).stacks;
-  expect(newest?.bands.map(({ top, bottom, isBroken }) => [bottom - top, isBroken])).toEqual([
-    [2.5, false],
-    [5.5, true],
-    [4, false],
+  const { stacks } = layOutStacks(scale, [lacking(9_000), lacking(0)]);
+  expect(stacks.map(({ bracket }) => bracket)).toMatchObject([
+    { top: 0, bottom: 2.5, isBroken: false },
+    { top: 0, bottom: 8, isBroken: true },
   ]);
 });
 
