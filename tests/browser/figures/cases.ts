@@ -314,7 +314,14 @@ You can also shorten the wait: <Parameter of="arbitrationReserveDelay" choices="
   freeze: {
     tag: 'Freeze scenario="ag-three-replicas"',
     cue: 'Show',
-    states: [[''], ['run="freeze-15" at="9s"'], ['run="freeze-25" at="end" focus="error log"']],
+    states: [
+      [''],
+      ['run="freeze-15" at="9s"', { '.timeout-bar:visible': 4 }],
+      [
+        'run="freeze-25" at="end" focus="error log"',
+        { '.log-lines:visible': 1, '.freeze-axis:visible': 0 },
+      ],
+    ],
     printed: { 'th:text("Freeze duration"):visible': 1 },
   },
   votes: {

@@ -1,6 +1,11 @@
 // Patroni's defaults are ttl=30 and loop_wait=10 (Patroni, Dynamic configuration settings).
 import { expect, test } from 'vitest';
-import { parseSplitBrainRun, splitBrainPictureAt } from '#widgets/split-brain/index.ts';
+import {
+  parseSplitBrainRun,
+  simulateSplitBrain,
+  splitBrainLanesOf,
+  splitBrainPictureAt,
+} from '#widgets/split-brain/index.ts';
 
 const leaseAt = (run: string, seconds: number) =>
   splitBrainPictureAt(parseSplitBrainRun('patroni', run), seconds).lease;
@@ -24,3 +29,14 @@ test.each([
 test('the watchdog runs out 5 s before the lease (Patroni, Watchdog support)', () => {
   expect(leaseAt('hang; on', 25)).toMatchObject({ watchdog: { left: 0 }, lease: { left: 5 } });
 });
+
+test.each([
+  ['cut', 'pending'],
+  ['stop-etcd', 'failed'],
+])(
+  'after "%s", the time without a primary is %s, because only a gap protects data',
+  (run, tone) => {
+    const lanes = splitBrainLanesOf(simulateSplitBrain(parseSplitBrainRun('patroni', run)), 40);
+    expect(lanes.at(-1)?.spans[1]).toMatchObject({ from: 20, tone });
+  },
+);
