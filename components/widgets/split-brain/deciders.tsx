@@ -79,8 +79,8 @@ export function Etcd({ holder, lease, renewal }: LeasePicture): VNode {
         <svg class="etcd-machines" viewBox={`0 0 ${20 * ETCD_MACHINES} 22`}>
           {Array.from({ length: ETCD_MACHINES }, (_, index) => (
             <g key={index} transform={`translate(${20 * index + 2} 1)`}>
-              <path d="M0 0h16v20H0zM0 4h16M0 8h16" />
-              <circle cx="8" cy="14" r="3" />
+              <path d="M0 0h16v20H0zM3 4h10M3 7h10M3 10h10" />
+              <circle cx="5" cy="15.5" r="2" />
             </g>
           ))}
         </svg>
