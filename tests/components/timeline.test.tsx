@@ -105,3 +105,12 @@ test('the copy queue is charted for a suspension, but not for a reseed', () => {
   simulation.playScriptedRun('suspend-and-resume');
   expect(renderTimeline(simulation).querySelector('.queue-line')).not.toBeNull();
 });
+
+test('the first label is the action from which the downtime counts, and not the set-up', () => {
+  const simulation = createTestSimulation('starting-forced');
+  simulation.playScriptedRun('forced');
+  const { narratedRun, episode } = simulation.$view.get();
+  assert(episode);
+  const outage = narratedRun.timeline.service.find(({ value }) => value !== 'online');
+  expect(markersOf(episode, 2)[0]?.eventAt).toBe(outage?.from);
+});

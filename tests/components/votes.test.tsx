@@ -4,10 +4,10 @@ import { Diagram } from '#components/shared/diagram/Diagram.tsx';
 import { focusOf, type Frame } from '#presentation';
 import { frameOf } from './support/diagram-frames.ts';
 
-/** Draws a frame about one part, and returns a function that reads a data attribute of its elements. */
-function drawAbout(frame: Frame, name: string) {
+/** Draws a frame about some parts, and returns a function that reads a data attribute of its elements. */
+function drawAbout(frame: Frame, ...names: string[]) {
   const { container } = render(
-    <Diagram frame={frame} detail="parts" focus={focusOf(frame, [name])} />,
+    <Diagram frame={frame} detail="parts" focus={focusOf(frame, names)} />,
   );
   return (selector: string, key = 'state') =>
     [...container.querySelectorAll<HTMLElement>(selector)].map(({ dataset }) => dataset[key]);
@@ -19,6 +19,19 @@ const FIRST_SITE_LOST = ['0s power-off MBX1', '0s power-off MBX2', '0s fail shar
 test('dynamic quorum leaves one of two nodes without a vote', () => {
   const terms = drawAbout(frameOf('ag-no-witness'), 'vote')('.vote-coin', 'term');
   expect(terms.toSorted()).toEqual(['no vote', 'vote']);
+});
+
+test('without a text, a running node that has no vote says so', () => {
+  expect(drawAbout(frameOf('ag-no-witness'))('.vote-badge', 'term')).toEqual(['no vote']);
+  expect(drawAbout(frameOf('ag-three-replicas'))('.vote-badge')).toEqual([]);
+});
+
+// Microsoft, "Understanding quorum": a node's vote counts while the cluster forms.
+test('two of three nodes have quorum while the second is still joining', () => {
+  const cut = ['SQL1', 'SQL2', 'SQL3'].map((node) => `0s power-off ${node}`);
+  const frame = frameOf('starting-again', '619s', ...cut, '10m power-on SQL2', '10m power-on SQL3');
+  expect(frame.nodes.map(({ isJoining }) => isJoining)).toEqual([false, false, true]);
+  expect(drawAbout(frame, 'vote')('.vote-coin')).toEqual(['missing', 'counted', 'counted']);
 });
 
 test.each(['vote', 'DB1', 'MBX1'])('a healthy witness has its vote and no padlock: %s', (name) => {
