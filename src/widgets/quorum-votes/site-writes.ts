@@ -15,6 +15,7 @@ function contentsOf(state: BandState, text: string): StackContents {
   const own = { state, after: 0, to: SCALE.room };
   return {
     ranges: [{ state: 'held', after: -Infinity, to: 0 }, own],
+    stoppedAt: 0,
     bracket: { ...own, text, isCounted: false },
   };
 }

@@ -44,4 +44,5 @@ test.each([
 ])('after "%s", the sites’ newest writes are %j', (does, states) => {
   const writes = siteWritesOf(runQuorumActionSequence(`4 second windows-today ${does}`));
   expect(writes.map(({ stack }) => stack.bracket?.state)).toEqual(states);
+  for (const { stack } of writes) expect(stack.bracket).toMatchObject({ top: 0, bottom: 3 });
 });
