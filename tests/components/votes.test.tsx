@@ -58,6 +58,17 @@ test('after a switchover, the drawn votes include the alternate witness, and add
   expect(read('.vote-tally', 'votes')).toEqual(['3']);
 });
 
+test('a DAG without sites draws its alternate witness too', () => {
+  const frame = frameOf(
+    'dag',
+    '20m',
+    '0s power-off MBX1',
+    '0s power-off MBX2',
+    '10m force-quorum MBX3',
+  );
+  expect(drawAbout(frame, 'vote')('.witness-box .vote-coin')).toEqual(['counted']);
+});
+
 test.each([
   ['disabled', 'NODE4', ['0s stop-cluster-service NODE4 disabled', '1m restart NODE4']],
   ['paused', 'NODE4', ['0s pause-node NODE4']],

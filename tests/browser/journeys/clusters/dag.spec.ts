@@ -16,7 +16,8 @@ test('Failing a disk from the DAG diagram shows which database copy is activated
   const { root, narration } = player;
   const states = player.diagram.locator('[data-part^="DB1."]');
   await expect(states).toContainText(['mounted', '5 logs behind', 'up to date']);
-  await expect(states.locator('.routine')).toHaveCount(0);
+  // Only the copy that is up to date keeps its status for screen readers.
+  await expect(states.locator('.routine')).toHaveCount(1);
   const failDiskButton = player.partMenu.locator('[data-action="fail DB1.MBX1"]');
   await player.clickUntilVisible(states.first(), failDiskButton);
   await player.clickUntilVisible(failDiskButton, states.filter({ hasText: 'disk failed' }));
