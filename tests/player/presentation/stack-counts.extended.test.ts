@@ -89,10 +89,22 @@ function expectBranches(run: NarratedRun, at: number) {
   const reports = replicaReportsAt(run.plan, run.worldAt(at), at);
   // After several forced failovers, a branch has only the commits since the latest fork.
   if (eventsUntil(run, at).filter(({ kind }) => kind === 'failover-forced').length > 1) return [];
+  const world = run.worldAt(at);
+  // If only the old side runs, a reunion would keep it, so the model counts from that side.
+  const isReversed = reports.some(
+    ({ isSuperseded }, index) =>
+      isSuperseded && world.sqlServers[index]?.branch === world.kept.branch,
+  );
+  const abandoned = isReversed ? ['second-side'] : ['only-here', 'first-side'];
   for (const [index, { ownCommits, canCommit, isSuperseded }] of reports.entries()) {
-    const isAbandoned = states[index] === 'only-here' || states[index] === 'first-side';
     const count = branches[index]?.bracket?.count;
-    expect(isAbandoned ? count : 0).toBe(ownCommits);
+    const isAbandoned = abandoned.includes(states[index] ?? '');
+    // The new commits of a fork with one writer have no count.
+    expectCount(
+      !isReversed || states[index] !== 'continued',
+      isAbandoned ? (count ?? null) : 0,
+      ownCommits,
+    );
     const rival = reports.find((other) => other.isSuperseded && other.canCommit);
     expectCount(
       rival !== undefined && canCommit && !isSuperseded,

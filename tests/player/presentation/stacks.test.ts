@@ -117,6 +117,9 @@ test('two primary replicas each have a branch, until the old one is suspended an
   expect(branchesAt('12m')).toEqual(['first-side', 'first-side', 'second-side']);
   expect(branchesAt('18m')).toEqual(['only-here', 'only-here', 'continued']);
   expect(branchesAt('30m')).toEqual([undefined, undefined, undefined]);
+  // The sides keep their colours when the new one stops.
+  actions.splice(3, 3, '13m power-off SQL3');
+  expect(branchesAt('14m')).toEqual(['first-side', 'first-side', 'second-side']);
 });
 
 // Microsoft, Set-MailboxServer: GoodAvailability allows 6 missing logs.
