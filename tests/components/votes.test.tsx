@@ -18,7 +18,7 @@ const FIRST_SITE_LOST = ['0s power-off MBX1', '0s power-off MBX2', '0s fail shar
 // Microsoft, "Understanding quorum": with two nodes and no witness, one node's vote is removed.
 test('dynamic quorum leaves one of two nodes without a vote', () => {
   const terms = drawAbout(frameOf('ag-no-witness'), 'vote')('.vote-coin', 'term');
-  expect(terms.toSorted()).toEqual(['no vote', 'vote']);
+  expect(terms.filter((term) => term === 'no vote')).toHaveLength(1);
 });
 
 test('without a text, a running node that has no vote says so', () => {

@@ -75,7 +75,7 @@ test('A pasted cluster gets a failure analysis, and its link reproduces it @desk
   await player.slider.press('End');
   await player.expectState({ service: 'online', owner: 'SRV-DR' });
   await expect(player.ending).toContainText(/\d+\scommits/);
-  await expect(page.locator('.vote-tally')).toContainText(/forced quorum/i);
+  await expect(page.locator('[data-server="SRV-DR"] [data-term="forced"]')).toBeVisible();
 });
 
 test('On a phone, selecting a failure brings its run into view @phone', async ({ page }, {
