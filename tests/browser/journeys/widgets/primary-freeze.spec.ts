@@ -180,7 +180,7 @@ test('A share link restores the freeze duration and playback position, and Reset
 }) => {
   const { freeze, narration, durationSlider } = await openFreeze(
     page,
-    'run=ag-three-replicas@1;at=70000;do=60201:hang+SQL1,72201:wake+SQL1',
+    'run=ag-three-replicas@2;at=70000;do=60201:hang+SQL1,72201:wake+SQL1',
   );
   await expect(durationSlider).toHaveValue('12');
   await expect(narration).toHaveText('The lease for AG1 expires while SQL1 is frozen');
