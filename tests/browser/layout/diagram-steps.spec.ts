@@ -45,7 +45,7 @@ const SCENARIOS: Readonly<Record<string, Checks>> = {
   'three-nodes': { labels: 'tall' },
   'two-sites': { labels: 'low', areas: WIDE_AREAS, fault: 'missed' },
   'share-back-unnoticed': { labels: 'tall' },
-  'ag-three-replicas': { labels: 'low', fault: 'Primary,frozen' },
+  'ag-three-replicas': { labels: 'low', fault: 'frozen,Primary' },
   dag: { labels: 'low', areas: WIDE_AREAS, fault: 'disk failed' },
   'dag-late': { labels: 'tall' },
   'dag-two-sites': { labels: 'tall', areas: WIDE_AREAS },
