@@ -34,7 +34,7 @@ test.each(['1s', '5m'])('%s after a DAG’s network is isolated, all requests fa
 
 test.each([
   ['scc-two-nodes', 'NODE1'],
-  ['two-replicas-and-witness', 'SQL1'],
+  ['two-replicas-and-two-networks', 'SQL1'],
 ])('in %s, no heart is answered while %s is off', (scenario, node) => {
   const hearts = draw(scenario, '3s', `0s power-off ${node}`).querySelectorAll<HTMLElement>(
     '.heartbeat-icons',
