@@ -65,6 +65,12 @@ test('a forced failover’s loss is counted once, and stays after the old primar
   ]);
 });
 
+test('a copy that catches up during a failover rises, and the others keep their height', () => {
+  const topsAt = (time: string) => logsOf(0, 'dag', time, '0s fail DB1.MBX1').map(topOfHeld);
+  const [failed, , successor] = topsAt('0s');
+  expect(topsAt('11s')).toEqual([failed, successor, successor]);
+});
+
 test('a copy that stops keeps its height while the others rise', () => {
   const stacksAt = (time: string) => logsOf(1, 'dag', time, '0s power-off MBX3');
   const [early, late] = [stacksAt('1s'), stacksAt('1h')];

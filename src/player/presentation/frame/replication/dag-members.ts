@@ -40,7 +40,7 @@ const isUp = ({ system }: Node): boolean => system.value === 'up';
 const reaches = (plan: Plan, world: World, from: Node | undefined, to: Node): boolean =>
   from !== undefined && isUp(to) && (from === to || canReachNode(plan, world, from, to).holds);
 
-/** Returns each site's list of voters and evicted members, with the model's count of its votes. */
+/** Returns each site's list of members and its witness, with the model's count of its votes. */
 export function memberListsOf(execution: Execution, world: World): readonly MemberListView[] {
   const { plan } = execution.run;
   if (plan.scenario.sites.length === 0) return [];
@@ -53,12 +53,12 @@ export function memberListsOf(execution: Execution, world: World): readonly Memb
       votesOfMembers(plan, world, [], partitionOfNodes(world, local));
     const evicted = local.flatMap((node) => node.evicted.value);
     const witnesses = voters.map(({ id }) => id).filter((id) => !plan.nodes.includes(id));
-    const members = [...plan.nodes, ...witnesses].flatMap((id): MemberView | [] => {
+    const members = [...plan.nodes, ...witnesses].map((id): MemberView => {
       const witnessName = id === ALTERNATE_WITNESS ? 'Alternate witness' : 'Witness';
       const name = witnesses.includes(id) ? witnessName : diagramNameOf(plan, id);
       const state = voters.find((voter) => voter.id === id)?.state;
-      if (state) return { name, state: state === 'counted' ? 'counted' : 'missing' };
-      return evicted.includes(id) ? { name, state: 'evicted' } : [];
+      if (state === 'counted') return { name, state };
+      return { name, state: evicted.includes(id) ? 'evicted' : 'missing' };
     });
     return { members, counted, total, hasMajority: tone === 'online' };
   });
