@@ -173,7 +173,7 @@ const CASES: Record<ClusterComponent['kind'] | 'site', readonly Case[]> = {
 
 function draw(frame: Frame): Element {
   const container = document.createElement('div');
-  render(<Diagram frame={frame} detail="parts" isLive />, container);
+  render(<Diagram frame={frame} isLive />, container);
   return container;
 }
 

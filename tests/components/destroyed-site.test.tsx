@@ -13,7 +13,7 @@ test.each([
   (scenario, state, canStart) => {
     const { run, at } = playFrom(startOf(scenario, '0s power-off SERVER1'));
     const frame = run.frameAt(at);
-    const { container } = render(<Diagram frame={frame} detail="parts" isLive />);
+    const { container } = render(<Diagram frame={frame} isLive />);
     const actions = menuActionsAt(run.execution, at).map(({ action }) => action);
     expect(frame.copy?.activeDisks).toMatchObject({ database: { state }, logs: { state } });
     expect(container.querySelector('[data-server="SERVER1"] .power-plug') !== null).toBe(canStart);

@@ -57,7 +57,7 @@ function findProblems(run: NarratedRun): readonly string[] {
   let lostMail = 0;
   const problems = [...new Set(run.timeline.captions.map(({ at }) => at))].flatMap((at) => {
     const frame = run.frameAt(at);
-    render(<Diagram frame={frame} detail="parts" isLive />, diagram);
+    render(<Diagram frame={frame} isLive />, diagram);
     if (at >= numbersReusedAt) lostLogs.clear();
     for (const log of logsIn(frame, ['lost'])) lostLogs.add(log);
     const returned = logsIn(frame, ['safe', 'at-risk', 'current']).filter((log) =>

@@ -10,8 +10,7 @@ import { DiagramWithDefinitions } from '#components/shared/diagram/DiagramWithDe
 import type { Frame } from '#presentation';
 import { SCENARIO_OF_EACH_LAYOUT, frameOf } from './support/diagram-frames.ts';
 
-const draw = (frame: Frame): Element =>
-  render(<Diagram frame={frame} detail="parts" isLive />).container;
+const draw = (frame: Frame): Element => render(<Diagram frame={frame} isLive />).container;
 
 /** Returns the terms in a diagram whose definition is missing or is not a single sentence. */
 function undefinedTermsIn(frame: Frame): readonly string[] {
@@ -134,7 +133,7 @@ test('suspended replication and a deletion that awaits replay are not drawn as f
 test('pointing at a part outlines and defines it, until Escape or the next event', () => {
   const player = (frame: Frame) => (
     <DiagramWithDefinitions frame={frame}>
-      <Diagram frame={frame} detail="parts" isLive />
+      <Diagram frame={frame} isLive />
     </DiagramWithDefinitions>
   );
   const frame = frameOf('scc-two-nodes');

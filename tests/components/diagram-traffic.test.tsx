@@ -4,11 +4,11 @@ import { Diagram } from '#components/shared/diagram/Diagram.tsx';
 import { frameOf } from './support/diagram-frames.ts';
 
 const draw = (...state: Parameters<typeof frameOf>): Element =>
-  render(<Diagram frame={frameOf(...state)} detail="parts" isLive />).container;
+  render(<Diagram frame={frameOf(...state)} isLive />).container;
 
 test('an idle server and a static diagram have no traffic', () => {
   expect(draw('lcr-night').querySelector('.traffic')).toBeNull();
-  const { container } = render(<Diagram frame={frameOf('ccr')} detail="parts" />);
+  const { container } = render(<Diagram frame={frameOf('ccr')} />);
   expect(container.querySelector('.traffic')).toBeNull();
 });
 

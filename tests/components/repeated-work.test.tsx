@@ -4,15 +4,16 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { putOnStage } from '#components/article/article-store.ts';
 import { saveReadingPosition } from '#components/article/scroll-to-player.ts';
 import { showSimulationState } from '#components/simulation/page/show-simulation-state.ts';
-import { useWithheldLayers } from '#components/simulation/page/use-attention.ts';
 import { InteractiveDiagram } from '#components/simulation/player/InteractiveDiagram.tsx';
+import { useDiagramView } from '#components/simulation/player/use-diagram-view.ts';
+import { diagramViewOf } from '#presentation';
 import { createTestSimulation } from './support/test-simulation.ts';
 
 test('a player does not render while the text moves between other figures', async () => {
   const simulation = createTestSimulation();
   let renders = 0;
   function Player(): null {
-    useWithheldLayers('third', simulation, {}, true);
+    useDiagramView('third', simulation, {}, true);
     renders += 1;
     return null;
   }
@@ -50,9 +51,10 @@ test('the diagram does not render the same frame twice', () => {
   const { nodes } = frame;
   const readNodes = vi.spyOn(frame, 'nodes', 'get').mockReturnValue(nodes);
   const props = { frame, selectedId: '', onSelect: () => undefined, act: () => undefined };
-  const { rerender } = render(<InteractiveDiagram {...props} detail="parts" />);
+  const view = diagramViewOf(props.frame);
+  const { rerender } = render(<InteractiveDiagram {...props} view={view} />);
   expect(readNodes).toHaveBeenCalled();
   readNodes.mockClear();
-  rerender(<InteractiveDiagram {...props} detail="parts" />);
+  rerender(<InteractiveDiagram {...props} view={view} />);
   expect(readNodes).not.toHaveBeenCalled();
 });

@@ -12,7 +12,7 @@ const BACKUP = '2h back-up mailbox-database';
 
 /** Returns the envelopes in the database, the lost ones, those in the logs, and the arrows. */
 function pictureOf(frame: ReturnType<typeof frameOf>) {
-  const { container } = render(<Diagram frame={frame} detail="parts" />);
+  const { container } = render(<Diagram frame={frame} />);
   const count = (disk: string, state: string): number =>
     container.querySelectorAll(`[data-part="${disk}"] [data-envelope="${state}"]`).length;
   const routes = [...container.querySelectorAll<HTMLElement>('.mail-route[data-route]')].map(

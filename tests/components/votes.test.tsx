@@ -1,13 +1,13 @@
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { Diagram } from '#components/shared/diagram/Diagram.tsx';
-import { focusOf, type Frame } from '#presentation';
+import { diagramViewOf, focusOf, type Frame } from '#presentation';
 import { frameOf } from './support/diagram-frames.ts';
 
 /** Draws a frame about some parts, and returns a function that reads a data attribute of its elements. */
 function drawAbout(frame: Frame, ...names: string[]) {
   const { container } = render(
-    <Diagram frame={frame} detail="parts" focus={focusOf(frame, names)} />,
+    <Diagram frame={frame} view={diagramViewOf(frame, { focus: focusOf(frame, names) })} />,
   );
   return (selector: string, key = 'state') =>
     [...container.querySelectorAll<HTMLElement>(selector)].map(({ dataset }) => dataset[key]);

@@ -1,5 +1,6 @@
 // The paragraph that the stage illustrates, and what the text asks its figure to emphasise.
 import { atom, computed, map } from 'nanostores';
+import type { DiagramLayer } from '#presentation';
 import { $article, $passage } from '../article-store.ts';
 import { blockOfCue } from './cue-table.ts';
 import { cueToMark, cueToShow, heldCueOf, readerFiguresOf } from './stage-rules.ts';
@@ -32,9 +33,9 @@ export interface TextAttention {
   /** The values that the current paragraph or quiz names, also while its link plays a run. */
   readonly values: readonly string[];
   readonly pointedName: string;
-  readonly revealedLayers: readonly string[];
+  readonly revealedLayers: readonly DiagramLayer[];
   /** The layers that the text has taken out of the figure on stage, to introduce them again. */
-  readonly withdrawnLayers: readonly string[];
+  readonly withdrawnLayers: readonly DiagramLayer[];
   /** The IDs of the figures that the reader controls. */
   readonly readerFigures: readonly string[];
 }

@@ -10,9 +10,8 @@ import {
   type HostTag,
 } from '#authoring/other-sites';
 import { packScenario } from '#model';
-import { describeOutcome, storyboardOf } from '#presentation';
+import { describeOutcome, diagramViewOf, storyboardOf, type DetailLevel } from '#presentation';
 import { Diagram } from '../../shared/diagram/Diagram.tsx';
-import type { DetailLevel } from '../../shared/diagram/diagram-props.ts';
 import type { PlayerProps } from '../protocol.ts';
 
 interface Figure {
@@ -59,7 +58,11 @@ export function renderFigure({ values, plan: loaded }: HostTag): Figure {
   const frame = runTimedActions(plan, []).frameAt(scenario.start);
   return {
     player: { id: nameOfScenario(name), scenario: packScenario(scenario), detail, question },
-    still: withStyles(renderToString(<Diagram frame={frame} detail={detail as DetailLevel} />)),
+    still: withStyles(
+      renderToString(
+        <Diagram frame={frame} view={diagramViewOf(frame, { detail: detail as DetailLevel })} />,
+      ),
+    ),
     title: `${script?.label}. ${describeOutcome(run)}`,
     moments: storyboardOf(run),
   };

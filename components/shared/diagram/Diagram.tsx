@@ -1,16 +1,23 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { describeFrame, diagramLayoutOf, type DiagramParts } from '#presentation';
-import type { DiagramLayoutProps } from './diagram-props.ts';
+import {
+  describeFrame,
+  diagramLayoutOf,
+  diagramViewOf,
+  type DiagramParts,
+  type DiagramView,
+  type Frame,
+} from '#presentation';
 import { Canvas } from './parts/Canvas.tsx';
 import { ReplicationLayout } from './replication/ReplicationLayout.tsx';
 import { SitesLayout } from './sites/SitesLayout.tsx';
-import { TextSubjectContext } from './subject.ts';
 import { StorageLayout } from './storage/StorageLayout.tsx';
 
-interface DiagramProps
-  extends
-    Pick<DiagramLayoutProps, 'frame' | 'detail'>,
-    Partial<Pick<DiagramLayoutProps, 'isLive' | 'isSmall'>> {
+interface DiagramProps {
+  readonly frame: Frame;
+  /** What to show of the frame. By default, the run decides. */
+  readonly view?: DiagramView;
+  /** True in a player, where the parts are buttons and mail moves. */
+  readonly isLive?: boolean;
   /** The text alternative, if it is not the state of the cluster. */
   readonly description?: string | undefined;
   /** The parts that a static diagram emphasises. */
@@ -23,10 +30,10 @@ interface DiagramProps
 
 /** Draws the cluster at one instant, in the layout that follows from its structure. */
 export function Diagram(props: DiagramProps): VNode {
-  const { frame, detail, isLive = false, isSmall = false } = props;
+  const { frame, view = diagramViewOf(frame), isLive = false } = props;
   const { description = describeFrame(frame) } = props;
   const { copy } = frame;
-  const layoutProps = { frame, detail, isLive, isSmall };
+  const layoutProps = { ...view, frame, isLive };
   const liveMode = props.isReadOnly ? 'animated' : 'live';
   const Layout = diagramLayoutOf(frame) === 'sites' ? SitesLayout : StorageLayout;
   const layout = copy ? (
@@ -36,17 +43,11 @@ export function Diagram(props: DiagramProps): VNode {
   );
   return (
     <Canvas
-      mode={isLive ? liveMode : isSmall ? 'compact' : 'still'}
+      mode={isLive ? liveMode : view.isSmall ? 'compact' : 'still'}
       description={description}
       focus={props.focus}
     >
-      {props.focus ? (
-        <TextSubjectContext.Provider value={{ named: props.focus, withheld: [] }}>
-          {layout}
-        </TextSubjectContext.Provider>
-      ) : (
-        layout
-      )}
+      {layout}
       {props.children}
     </Canvas>
   );

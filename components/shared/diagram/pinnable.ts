@@ -1,6 +1,11 @@
-import { diagramLayoutOf, type DiagramLayer, type DiagramLayoutName } from '#presentation';
+import {
+  diagramLayoutOf,
+  fitsOneRow,
+  type DiagramLayer,
+  type DiagramLayoutName,
+} from '#presentation';
 import type { DiagramLayoutProps } from './diagram-props.ts';
-import { fitsOneRow, showsDisks } from './sites/frame-queries.ts';
+import { showsDisks } from './sites/frame-queries.ts';
 import { isStorageElastic } from './storage/StorageLayout.tsx';
 
 type Diagram = Pick<DiagramLayoutProps, 'frame' | 'detail'> & {

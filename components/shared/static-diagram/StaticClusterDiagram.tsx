@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { DiagramParts, Frame } from '#presentation';
+import { diagramViewOf, type DiagramParts, type Frame } from '#presentation';
 import { Diagram } from '../diagram/Diagram.tsx';
 import { StateIcon } from '../controls/StateIcon.tsx';
 import { serviceStatusOf } from '../controls/service-status-labels.ts';
@@ -19,7 +19,7 @@ interface StaticClusterDiagramProps {
 export function StaticClusterDiagram({
   frame,
   time,
-  focus,
+  focus = [],
   isCropped = false,
 }: StaticClusterDiagramProps): VNode {
   const { tone, headline } = serviceStatusOf(frame);
@@ -31,7 +31,7 @@ export function StaticClusterDiagram({
           <b>{headline}</b> <span>{timeLabelOf(time)}</span>
         </div>
       )}
-      <Diagram frame={frame} focus={focus} detail="parts" isSmall />
+      <Diagram frame={frame} focus={focus} view={diagramViewOf(frame, { focus, isSmall: true })} />
     </div>
   );
 }

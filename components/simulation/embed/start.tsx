@@ -1,7 +1,7 @@
 // The browser entry point of an embedded page. It is bundled as a classic (non-module) script.
 import { hydrate, render, type VNode } from 'preact';
+import { DETAIL_LEVELS } from '#presentation';
 import type { PlayerProps } from '../../other-sites/protocol.ts';
-import { DETAIL_LEVELS } from '../../shared/diagram/diagram-props.ts';
 import { SimulationIsland } from '../player/SimulationIsland.tsx';
 import { connectHost } from './connect-host.ts';
 

@@ -216,7 +216,7 @@ export function InstallWizard({ referenceScenario, error, ...props }: InstallWiz
     <>
       <WizardStatus {...wizardState} />
       <div class="diagram-area">
-        <Diagram frame={frame} detail="parts" description={frame.narratedEvent?.text} />
+        <Diagram frame={frame} description={frame.narratedEvent?.text} />
       </div>
       <span data-first-frame-end hidden />
       <div ref={root} class="set-up-panel">

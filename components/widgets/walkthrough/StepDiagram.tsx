@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { Frame } from '#presentation';
+import { diagramViewOf, type Frame } from '#presentation';
 import type { WalkthroughState } from '#widgets/stages.ts';
 import type { WalkthroughSource } from '#widgets/walkthrough/index.ts';
 import type { Status } from '../../shared/controls/StatusBand.tsx';
@@ -34,11 +34,13 @@ export function StepDiagram({
   isLive = false,
   isPlaying = false,
 }: StepDiagramProps): VNode {
+  const frame = simplified(state.frame, isPlaying);
+  const { highlight: focus = [], withheld = [] } = state;
   return (
     <Diagram
-      frame={simplified(state.frame, isPlaying)}
-      detail={source.set?.detail ?? 'parts'}
-      focus={state.highlight}
+      frame={frame}
+      view={diagramViewOf(frame, { detail: source.set?.detail ?? 'parts', focus, withheld })}
+      focus={focus}
       isLive={isLive}
       isReadOnly
     />

@@ -1,3 +1,4 @@
+import { DETAIL_LEVELS } from '#presentation';
 import type { TagDefinition } from './definition.ts';
 import { LAYERS_HELP } from './help.ts';
 import { unknownRunProblems } from './runs/time-checks.ts';
@@ -21,7 +22,7 @@ export const Simulation = {
     run: 'The run that the text is about. A tag that names a time means this run, and so does a <Do> for one of its actions, if the text has buttons for the earlier ones. It is also the first candidate for a start button. Specify an ID from the scenario’s "try" list. Defaults to the first entry.',
     hide: `The layers that this diagram leaves out until an action targets one of their parts. ${LAYERS_HELP}`,
   },
-  choices: { detail: ['first', 'parts', 'resources', 'networks', 'timeouts'] },
+  choices: { detail: DETAIL_LEVELS },
   allowedChildren: 'nothing',
   isCluster: true,
   isInteractive: true,

@@ -2,7 +2,6 @@
 // slots, so the wiring is correct at any width without measuring the DOM.
 import { sum } from '#helpers';
 import type { Fraction } from '#presentation';
-import { MAX_SHORT_NAME_LENGTH } from '../parts/servers/Server.tsx';
 
 /** The ranges of diagram width. SiteMap.css has the breakpoints. */
 export const WIDTHS = ['narrow', 'medium', 'wide'] as const;
@@ -10,19 +9,6 @@ export type Width = (typeof WIDTHS)[number];
 
 /** The number of servers that fit side by side in a wide diagram. */
 export const WIDE_COLUMNS = 4;
-
-export const isLongName = (name: string): boolean => name.length > MAX_SHORT_NAME_LENGTH;
-
-/** Returns the number of servers that fit side by side. */
-export function maxColumnsFor(
-  names: readonly string[],
-  siteCount: number,
-  isDense: boolean,
-): Record<Width, number> {
-  const hasLongNames = names.some(isLongName);
-  if (isDense) return { narrow: hasLongNames ? 3 : 4, medium: 4, wide: WIDE_COLUMNS };
-  return { narrow: hasLongNames || siteCount > 1 ? 2 : 3, medium: 3, wide: WIDE_COLUMNS };
-}
 
 /** The width of the site link, in slots. It must match the link's `flex-grow`. */
 export const LINK_WIDTH = 0.3;

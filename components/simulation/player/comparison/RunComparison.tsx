@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatElapsedClockTime } from '#model';
 import type { RunComparisonStore, ComparisonView } from '#stores';
-import { RUN_LABELS, type DifferenceRow } from '#presentation';
+import { diagramViewOf, RUN_LABELS, type DifferenceRow } from '#presentation';
 import { useStore } from '../../../shared/rendering/use-store.ts';
 import { ComparisonTimelines } from './ComparisonTimelines.tsx';
 import { StateIcon } from '../../../shared/controls/StateIcon.tsx';
@@ -41,7 +41,8 @@ function ComparedDiagrams({ view, shownRun, setShownRun }: ComparedDiagramsProps
         ))}
       </div>
       {RUN_INDEXES.map((runIndex) => {
-        const { tone, label } = SERVICE_STATUS_LABELS[frames[runIndex].displayedService];
+        const frame = frames[runIndex];
+        const { tone, label } = SERVICE_STATUS_LABELS[frame.displayedService];
         return (
           <div key={runIndex} class="diagram-area compared-run" data-shown={runIndex === shownRun}>
             <p class="run-name">
@@ -50,7 +51,7 @@ function ComparedDiagrams({ view, shownRun, setShownRun }: ComparedDiagramsProps
                 <StateIcon tone={tone} /> {label}
               </span>
             </p>
-            <Diagram frame={frames[runIndex]} detail="first" />
+            <Diagram frame={frame} view={diagramViewOf(frame, { detail: 'first' })} />
           </div>
         );
       })}

@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
+import type { DetailLevel } from '#presentation';
 import { PlaybackRow } from '../../../shared/controls/PlaybackRow.tsx';
 import { Popover } from '../../../shared/controls/Popover.tsx';
 import { RunMessage } from '../panel/RunMessage.tsx';
 import type { NarrationProps } from '../panel/narration-props.ts';
 import { useVisibleEpisode } from '../panel/visible-story.ts';
 import { MomentList } from '../timeline/KeyMoments.tsx';
-import type { DetailLevel } from '../../../shared/diagram/diagram-props.ts';
 import { BreakButton } from './RowButtons.tsx';
 import { playbackCommandsFor } from './playback-commands.ts';
 

@@ -3,12 +3,12 @@ import {
   logLevelOf,
   mergeStartupSteps,
   timelineStepsAfterFirstAction,
-  type TimelineStep,
-  type TimelineStepKind,
+  type DetailLevel,
   type NarratedRun,
   type ServiceStatus,
+  type TimelineStep,
+  type TimelineStepKind,
 } from '#presentation';
-import type { DetailLevel } from '../../../shared/diagram/diagram-props.ts';
 
 /** The labels of each failover step on the timeline and in the downtime breakdown. */
 export const TIMELINE_STEP_LABELS: Readonly<

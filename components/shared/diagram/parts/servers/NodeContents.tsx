@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import { capitalised } from '#helpers';
-import type { NodeView } from '#presentation';
-import type { DetailLevel } from '../../diagram-props.ts';
+import type { DetailLevel, NodeView } from '#presentation';
 import { BlockedLabel, BlockedNode } from './Blocked.tsx';
 import { Checklist } from './Checklist.tsx';
 import { ResourceGroup } from './ResourceGroup.tsx';

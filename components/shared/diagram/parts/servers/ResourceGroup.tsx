@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
-import type { NodeView, ResourceBoxView } from '#presentation';
-import type { DetailLevel } from '../../diagram-props.ts';
+import type { DetailLevel, NodeView, ResourceBoxView } from '#presentation';
 import { StateIcon } from '../../../controls/StateIcon.tsx';
 import { memo } from '../../../rendering/memo.ts';
 import { Resource } from './Resource.tsx';

@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { NodeView } from '#presentation';
+import { MAX_SHORT_NAME_LENGTH, type NodeView } from '#presentation';
 import { StateIcon } from '../../../controls/StateIcon.tsx';
 import { memo } from '../../../rendering/memo.ts';
 import type { CordPlace } from '../power/Cord.tsx';
@@ -12,9 +12,6 @@ type ServerState = Pick<
   'id' | 'tone' | 'statusText' | 'shortStatusText' | 'hasPower' | 'plugPosition'
 > &
   Partial<Pick<NodeView, 'name' | 'isDestroyed'>>;
-
-/** In a narrow diagram, a longer name takes the space of the state as well. */
-export const MAX_SHORT_NAME_LENGTH = 7;
 
 /** True if a title that says "passive" or "off", at any width, already gives the node's note. */
 export const isNoteInTitle = ({ name, shortStatusText, isStandby, hasPower }: NodeView): boolean =>

@@ -1,9 +1,9 @@
 // Draws Datacenter Activation Coordination: a key on each member that may mount databases.
 import type { VNode } from 'preact';
 import { describeList, getById } from '#helpers';
-import type { Frame, PermissionView } from '#presentation';
+import { fitsOneRow, type Frame, type PermissionView } from '#presentation';
 import { percent } from '../../../rendering/percent.ts';
-import { centresOf, fitsOneRow } from '../frame-queries.ts';
+import { centresOf } from '../frame-queries.ts';
 
 const KEY = 'M17.5 7H40v6h-3v5h-4v-5h-3v4h-4v-4h-8.5a8.5 8.5 0 1 1 0-6zM7 7.5a2.5 2.5 0 1 0 .1 0z';
 

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
-import type { Frame, HeartbeatPairView } from '#presentation';
+import { fitsOneRow, type Frame, type HeartbeatPairView } from '#presentation';
 import { percent } from '../../../rendering/percent.ts';
-import { centresOf, fitsOneRow } from '../frame-queries.ts';
+import { centresOf } from '../frame-queries.ts';
 
 /** A heart of 12 × 12, as on the network's cables. */
 const heartAt = (x: number, y = 0): string => `M${x + 6} ${y + 12}c-11-8-4-14 0-9c4-5 11 1 0 9z`;
