@@ -33,7 +33,7 @@ function paragraphsOf(
 /** Lets the last paragraph about a figure scroll to the top of the window. */
 const CLOSING_TEXT = Array.from({ length: 8 }, () => 'This text follows the figure. '.repeat(4));
 
-function article(slug: string, blocks: readonly string[]): [path: string, source: string] {
+export function article(slug: string, blocks: readonly string[]): [path: string, source: string] {
   const frontMatter = `---\ntitle: ${slug}\ndescription: A case for ${slug}.\ndate: 2000-01-01\n---`;
   const source = [frontMatter, 'An introduction.', '## The case', ...blocks, ...CLOSING_TEXT];
   return [`content/articles/${slug}.mdx`, source.join('\n\n')];

@@ -47,13 +47,18 @@ const PINNED: Layout = {
   current: (cues) => cues.find((cue) => topOf(lineOf(cue)) >= pictureHeight() - 2 * MARGIN_PX),
 };
 
+export function scrollToCue(cue: Cue): Promise<void> {
+  const { startOf, line } = hasStage() ? STAGE : PINNED;
+  return scrollTo(startOf(cue), line());
+}
+
 async function followCues(report: Report): Promise<void> {
   const layout = hasStage() ? STAGE : PINNED;
   const cues = cuesOfPage().filter((cue) => cue.on === 'scroll' && layout.follows(cue));
   const reached = new Set<Cue>();
   for (const next of cues) {
     if (reached.has(next) || !isVisible(blockOf(next))) continue;
-    await scrollTo(layout.startOf(next), layout.line());
+    await scrollToCue(next);
     // Several cues can start on one line, and the page can end before a cue has reached the line.
     const cue = layout.current(cues);
     if (!cue || reached.has(cue)) continue;
