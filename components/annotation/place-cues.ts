@@ -51,7 +51,9 @@ export function placeCues(
   mentions: ReadonlyMap<HTMLElement, Mentions>,
 ): PlacedMarker[] {
   const stateMarkers = markers.filter(selectsState);
-  const subjects = [...mentions].flatMap(([block, { names }]) => (names?.length ? block : []));
+  const aboutParts = [...mentions].flatMap(([block, { focus, names = focus }]) =>
+    names?.length ? block : [],
+  );
   const headlineIn = (element: HTMLElement): string | undefined =>
     markersIn(element, markers).findLast(({ cue }) => cue.headline)?.cue.headline;
   let previous: PlacedMarker | undefined;
@@ -61,9 +63,9 @@ export function placeCues(
     const hasOtherCue =
       previous?.block === block ||
       stateMarkers.some((each) => isWithin(element, each.element) || isWithin(each.element, block));
-    const hasSubject =
-      cue.focus?.join() !== 'none' && subjects.some((each) => isWithin(element, each));
-    if (!previous || hasOtherCue || !hasSubject) return {};
+    const namesParts =
+      cue.focus?.join() !== 'none' && aboutParts.some((each) => isWithin(element, each));
+    if (!previous || hasOtherCue || !namesParts) return {};
     const { figure, kind, unanswered } = previous.cue;
     const { state, headline } = kind === 'quiz' ? (unanswered ?? { state: null }) : previous.cue;
     return {

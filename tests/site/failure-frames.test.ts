@@ -91,7 +91,7 @@ test.each([
 
 test('a frame withholds a layer until the text has revealed it', () => {
   const text = `${HEADING}${action(POWER)}${HEADING}<p ${marker({ reveals: ['queues'] })}></p>${action(LOG_DISK)}`;
-  const frames = build(scene('first', text)).querySelectorAll('.failure-frame');
+  const frames = build(scene('first', text)).querySelectorAll('.failure-frame .cluster-diagram');
   expect(frames.map((frame) => frame.getAttribute('data-withheld'))).toEqual(['queues', undefined]);
 });
 
@@ -108,7 +108,7 @@ test('a paragraph that hides or reveals layers gets a still of them, unless it h
   const { article, markers } = parseWithMarkers(scene('first', text.join('')));
   for (const add of [addFailureFrames, addBuildUpStills])
     add(article, markers, new Map([['first', plan]]));
-  const stills = article.querySelectorAll('p + .build-up');
+  const stills = article.querySelectorAll('p + .build-up .cluster-diagram');
   expect(stills.map((still) => still.getAttribute('data-withheld'))).toEqual([
     'queues logs transport',
     'queues transport',

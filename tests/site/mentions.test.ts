@@ -22,9 +22,10 @@ function annotate(scenarioId: string, html: string, servers: { id: string; name:
   ).values();
   const paragraph = parse(article.toString()).querySelector('p');
   return {
-    names: mentions?.names ?? [],
+    names: mentions?.focus ?? mentions?.names ?? [],
+    focus: mentions?.focus,
     marked: paragraph?.querySelectorAll('[data-mention]').map(({ text }) => text),
-    highlighted: paragraph?.querySelectorAll('[data-subject]').map(({ text }) => text),
+    highlighted: paragraph?.querySelectorAll('[data-highlight]').map(({ text }) => text),
     linked: paragraph?.querySelector('.do')?.getAttribute('data-mention'),
     text: paragraph?.text,
   };
@@ -93,3 +94,15 @@ test('a server’s name is a mention of that server, unless it is another server
   expect(annotate('scc-two-nodes', 'York (A) stops.', servers).names).toEqual(['NODE1']);
   expect(annotate('scc-two-nodes', 'NODE1 stops.', servers).names).toEqual(['NODE1']);
 });
+
+test.each(['A new version of a driver crashes SQL1.', 'You need permission to see the lease.'])(
+  'the words of "%s" move the highlighter, but choose no picture',
+  (text) => {
+    const { focus: chosen, highlighted } = annotate('ag-three-replicas', text);
+    expect(chosen).toBeUndefined();
+    expect(highlighted).toHaveLength(1);
+    expect(annotate('ag-three-replicas', `<span ${focus('vote')}></span>${text}`).focus).toEqual([
+      'vote',
+    ]);
+  },
+);

@@ -8,11 +8,10 @@ interface Props extends FrameContent {
 }
 
 /** Shows one instant of a run, what the run costs, and a button that plays it. */
-export function FailureFrame(content: Props): VNode {
-  const { frame, time, focus, isCropped, withheld, result, costs, link } = content;
+export function FailureFrame({ result, costs, link, ...picture }: Props): VNode {
   return (
-    <figure class="static-figure failure-frame" data-withheld={withheld.join(' ') || undefined}>
-      <StaticClusterDiagram frame={frame} time={time} focus={focus} isCropped={isCropped} />
+    <figure class="static-figure failure-frame">
+      <StaticClusterDiagram {...picture} />
       <figcaption>
         <span>
           {result} <b>{costs.join('\n')}</b>

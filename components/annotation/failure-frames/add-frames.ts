@@ -27,7 +27,7 @@ function layersWithheldAt(
 
 /** Gives the diagram of each step in a list the layers that the stage would show for that step. */
 function withholdLayersOfSteps(article: HTMLElement, markers: readonly Marker[]): void {
-  for (const diagram of article.querySelectorAll('li .static-diagram')) {
+  for (const diagram of article.querySelectorAll('li .static-diagram > .cluster-diagram')) {
     const marker = markersIn(diagram.closest('li') ?? diagram, markers).find(selectsState);
     const layers = marker ? layersWithheldAt(marker, markers, article) : [];
     if (layers.length > 0) diagram.setAttribute('data-withheld', layers.join(' '));

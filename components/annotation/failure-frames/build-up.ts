@@ -37,14 +37,11 @@ export function buildUpStillOf(
   const run = runTimedActions(plan, state.actions);
   const { frame, time } = frameOfMoment({ run, at: state.at });
   const needed = layersOfActions(plan, run.execution.occurrences, state.at);
-  return renderToString(
-    h(
-      'div',
-      {
-        class: 'static-figure build-up',
-        'data-withheld': layersLeftWithheld(layers, needed).join(' ') || undefined,
-      },
-      h(StaticClusterDiagram, { frame, time, focus: focusOf(frame, focus, []) }),
-    ),
-  );
+  const picture = h(StaticClusterDiagram, {
+    frame,
+    time,
+    focus: focusOf(frame, focus),
+    withheld: layersLeftWithheld(layers, needed),
+  });
+  return renderToString(h('div', { class: 'static-figure build-up' }, picture));
 }

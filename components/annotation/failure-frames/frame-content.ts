@@ -4,6 +4,7 @@ import { type Instant, type Plan } from '#model';
 import {
   describeCosts,
   describeElapsedTime,
+  emphasisOf,
   endingAt,
   findOutages,
   focusOf,
@@ -32,6 +33,7 @@ export interface FrameContent {
   /** The formatted time since the first action, with a note if the service recovers later. */
   readonly time: string;
   readonly focus: DiagramParts;
+  readonly highlight: DiagramParts;
   readonly withheld: readonly DiagramLayer[];
   /** True to leave out the users and their network. */
   readonly isCropped: boolean;
@@ -68,7 +70,7 @@ const captionOf = ({ state, headline, cause }: Ending): string =>
  * Returns the instant to draw, and its caption. The ending proves the most, unless everything has
  * been repaired by then. The frame then goes back to the outage.
  */
-function subjectOf({ run, at, stop }: PlayableState, ending: Ending): [Instant, string] {
+function instantOf({ run, at, stop }: PlayableState, ending: Ending): [Instant, string] {
   if (ending.partNames.length > 0) return [stop, captionOf(ending)];
   const outage = findOutages(run.timeline.service).findLast(({ to }) => to <= stop);
   if (!outage) return [at, ending.headline];
@@ -95,14 +97,15 @@ export function frameContentOf(
 ): FrameContent {
   const { run, stop } = state;
   const ending = endingAt(run, stop);
-  const [at, result] = subjectOf(state, ending);
+  const [at, result] = instantOf(state, ending);
   const frame = run.frameAt(at);
   const isBeforeRecovery = frame.service !== 'online' && run.frameAt(stop).service === 'online';
   const time = describeElapsedTime(at, run.firstActionAt ?? at);
   return {
     frame,
     time: isBeforeRecovery ? `${time}, before recovery` : time,
-    focus: focusOf(frame, names, at === stop ? [] : undefined),
+    focus: focusOf(frame, names),
+    highlight: at === stop ? focusOf(frame, names) : emphasisOf(frame, names),
     withheld: layersLeftWithheld(layers, ending.layers),
     isCropped: frame.nodes.length === 1 && !ending.layers.includes('transport'),
     result,

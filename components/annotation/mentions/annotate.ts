@@ -2,6 +2,7 @@
 import { HTMLElement, TextNode, parse, type Node } from 'node-html-parser';
 import type { Mentions } from '#authoring';
 import type { PartName } from '#presentation';
+import { highlightedNamesOf } from '../../article/stage/highlighted-names.ts';
 import { findFigure } from '../find-figure.ts';
 import { markParts } from '../../shared/diagram/mark-parts.ts';
 import { figureOfScene, selectsState, type Marker } from '../markers.ts';
@@ -9,7 +10,6 @@ import type { Mention, MentionFinder } from './phrases.ts';
 
 /** A paragraph with more names than this is not about any of them in particular. */
 const MAX_NAMES = 5;
-const MAX_CHOSEN_SUBJECTS = 2;
 
 /** The values that a live diagram leaves out while they are routine, such as a queue of 0. */
 const VALUES: readonly PartName[] = [
@@ -69,14 +69,14 @@ function markMentions(block: HTMLElement, finder: MentionFinder): readonly strin
   return [...names];
 }
 
-/** Marks the words for a subject: the author's, or else its first mention. An inline action has its own colour. */
-function markSubject(block: HTMLElement, finder: MentionFinder, subject: string): void {
+/** Marks the words for a name: the author's, or else its first mention. An inline action has its own colour. */
+function highlightWords(block: HTMLElement, finder: MentionFinder, name: string): void {
   const mentions = block.querySelectorAll('[data-mention]').filter((words) => {
-    const isSamePart = finder.count([subject, words.getAttribute('data-mention') ?? '']) === 1;
+    const isSamePart = finder.count([name, words.getAttribute('data-mention') ?? '']) === 1;
     return isSamePart && words.closest('p, li') === block && !words.closest('.do');
   });
   const words = mentions.find((mention) => mention.matches('span[data-cue]')) ?? mentions[0];
-  words?.setAttribute('data-subject', '');
+  words?.setAttribute('data-highlight', '');
 }
 
 const valuesAmong = (names: readonly string[]): string[] =>
@@ -88,10 +88,10 @@ function annotateBlock(
   chosen: readonly string[] | undefined,
 ): Mentions {
   const mentioned = markMentions(block, finder);
-  const names = chosen ?? (finder.count(mentioned) > MAX_NAMES ? [] : mentioned);
-  const subjects = names.slice(0, chosen ? MAX_CHOSEN_SUBJECTS : 1);
-  for (const subject of subjects) markSubject(block, finder, subject);
-  return { names, subjects, values: valuesAmong([...mentioned, ...(chosen ?? [])]) };
+  const names = finder.count(mentioned) > MAX_NAMES ? [] : mentioned;
+  const mentions = chosen ? { focus: chosen } : { names };
+  for (const name of highlightedNamesOf(mentions)) highlightWords(block, finder, name);
+  return { ...mentions, values: valuesAmong([...mentioned, ...(chosen ?? [])]) };
 }
 
 /**

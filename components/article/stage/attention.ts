@@ -2,6 +2,7 @@
 import { atom, computed, map } from 'nanostores';
 import type { DiagramLayer } from '#presentation';
 import { $article, $passage } from '../article-store.ts';
+import { highlightedNamesOf } from './highlighted-names.ts';
 import { blockOfCue } from './cue-table.ts';
 import { cueToMark, cueToShow, heldCueOf, readerFiguresOf } from './stage-rules.ts';
 
@@ -24,10 +25,10 @@ export const $highlightingText = computed(
 export interface TextAttention {
   /** The ID of the figure on stage. */
   readonly figure: string | null;
-  /** The names that the figure focuses on. Empty while it shows a run that the reader started. */
-  readonly focusedNames: readonly string[];
-  /** The names of the current paragraph, also while its button plays a run. */
-  readonly paragraphNames: readonly string[];
+  /** The author's `focus`, which chooses the diagram's subject, also while the paragraph's button plays a run. */
+  readonly focus: readonly string[];
+  /** The names that the paragraph is about. Empty while the figure shows a run that the reader started. */
+  readonly mentionedNames: readonly string[];
   /** The names to highlight. */
   readonly highlightedNames: readonly string[];
   /** The values that the current paragraph or quiz names, also while its link plays a run. */
@@ -47,9 +48,9 @@ export const $attention = computed(
     const cue = heldCueOf(state) ?? state.cue;
     return {
       figure: state.onStage,
-      focusedNames: shown?.names ?? [],
-      paragraphNames: (shown ?? heldCueOf(state))?.names ?? [],
-      highlightedNames: shown?.subjects ?? [],
+      focus: (shown ?? heldCueOf(state))?.focus ?? [],
+      mentionedNames: shown?.focus ?? shown?.names ?? [],
+      highlightedNames: shown ? highlightedNamesOf(shown) : [],
       values: (shown ?? heldCueOf(state))?.values ?? [],
       pointedName: mention?.getAttribute('data-mention') ?? '',
       revealedLayers: (shown ?? passage)?.revealed ?? [],

@@ -21,7 +21,7 @@ interface DiagramProps {
   /** The text alternative, if it is not the state of the cluster. */
   readonly description?: string | undefined;
   /** The parts that a static diagram emphasises. */
-  readonly focus?: DiagramParts | undefined;
+  readonly highlight?: DiagramParts | undefined;
   /** True if a live diagram has traffic, but no buttons or plugs. */
   readonly isReadOnly?: boolean;
   /** A widget's own parts, drawn below the cluster. */
@@ -45,7 +45,8 @@ export function Diagram(props: DiagramProps): VNode {
     <Canvas
       mode={isLive ? liveMode : view.isSmall ? 'compact' : 'still'}
       description={description}
-      focus={props.focus}
+      focus={props.highlight}
+      withheld={view.withheld}
     >
       {layout}
       {props.children}

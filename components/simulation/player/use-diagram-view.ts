@@ -97,7 +97,7 @@ export function useDiagramView(
   const view = useStore(simulation.$view);
   const { frame, narratedRun } = view;
   const withheld = useWithheldLayers(id, simulation, options, isHydrated);
-  const names = useHeldNames(id, view, 'paragraphNames').filter((name) => name !== 'none');
+  const names = useHeldNames(id, view, 'focus').filter((name) => name !== 'none');
   const [openLists, setOpenLists] = useState(0);
   const showAllParts = useCallback(() => {
     setOpenLists((count) => count + 1);
@@ -106,7 +106,7 @@ export function useDiagramView(
   const request = JSON.stringify({
     detail: options.detail,
     withheld: openLists > 0 ? [] : withheld,
-    focus: isHydrated ? focusOf(frame, names, []) : [],
+    focus: isHydrated ? focusOf(frame, names) : [],
   });
   const diagramView = useMemo(
     () => diagramViewOf(frame, JSON.parse(request) as DiagramRequest),

@@ -40,7 +40,7 @@ export function StepDiagram({
     <Diagram
       frame={frame}
       view={diagramViewOf(frame, { detail: source.set?.detail ?? 'parts', focus, withheld })}
-      focus={focus}
+      highlight={focus}
       isLive={isLive}
       isReadOnly
     />

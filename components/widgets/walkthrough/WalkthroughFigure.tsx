@@ -48,7 +48,7 @@ export function WalkthroughFigure({
   return (
     <FigureFrame id={id} name={title} class="walkthrough">
       <StatusBand {...statusOf(state)} costs={costs} />
-      <div ref={area} class="diagram-area" data-withheld={withheld?.join(' ')}>
+      <div ref={area} class="diagram-area">
         <StepDiagram source={source} state={state} isLive isPlaying={phase === 'during'} />
       </div>
       <span data-first-frame-end hidden />

@@ -57,7 +57,7 @@ export interface TagCue {
   readonly measurement?: Measurement | undefined;
   /** The author's sentence for the figure, in place of the last event's. */
   readonly headline?: string | undefined;
-  /** The parts that the author has chosen to highlight. */
+  /** The parts that the author has put in focus. */
   readonly focus?: readonly string[] | undefined;
   /** The layers of those parts, which are drawn beside this paragraph even if the text has hidden them. */
   readonly needs?: readonly DiagramLayer[] | undefined;
@@ -69,9 +69,10 @@ export interface TagCue {
 
 /** The parts of a cluster diagram that a paragraph is about. */
 export interface Mentions {
+  /** The names that the author has chosen. Only these decide what the diagram draws. */
+  readonly focus?: readonly string[] | undefined;
+  /** Without a focus, the names in the paragraph's words. They only move the highlighter. */
   readonly names?: readonly string[] | undefined;
-  /** The names to highlight. */
-  readonly subjects?: readonly string[] | undefined;
   /** The values that the paragraph names, which a diagram otherwise leaves out while they are routine. */
   readonly values?: readonly string[] | undefined;
 }

@@ -13,7 +13,7 @@ export const PLAYBACK_LIMIT_HELP = {
   from: `The time at which playback starts. Everything earlier is one key moment. ${TIME_HELP}`,
   until: `The time at which playback stops and shows the ending. ${TIME_HELP}`,
 };
-export const FOCUS_HELP = `The parts that this paragraph is about, separated by commas. The first two are highlighted in the diagram and in the text. A feed, switch, vote or timeout that a <Show> has hidden appears for this paragraph. By default, the first part that the paragraph mentions is highlighted. Specify "none", the ID or name of a component, or any of these names: ${PART_NAMES.join(', ')}.`;
+export const FOCUS_HELP = `The parts that this paragraph is about, separated by commas. The first two are highlighted in the diagram and in the text. In an availability group or a DAG, the first also decides what the diagram draws large. A part that a <Show> has hidden appears for this paragraph. By default, the run decides what is drawn, and the first part that the paragraph mentions is highlighted. Specify "none", the ID or name of a component, or any of these names: ${PART_NAMES.join(', ')}.`;
 
 export const HEADLINE_HELP =
   'The sentence that the simulation displays for this text, instead of its latest event. Use at most about eight words, and no numbers that the simulation calculates.';

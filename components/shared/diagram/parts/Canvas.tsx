@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { DiagramModeContext, type DiagramMode } from './Part.tsx';
-import type { DiagramParts } from '#presentation';
+import type { DiagramLayer, DiagramParts } from '#presentation';
 
 interface CanvasProps {
   readonly mode: DiagramMode;
@@ -9,6 +9,8 @@ interface CanvasProps {
   readonly description: string;
   /** The parts that stand out in a static diagram. The article's build marks them. */
   readonly focus?: DiagramParts | undefined;
+  /** The layers that the stylesheets hide. */
+  readonly withheld?: readonly DiagramLayer[];
   readonly children: ComponentChildren;
 }
 
@@ -32,13 +34,14 @@ function Skippable({ children }: Pick<CanvasProps, 'children'>): VNode {
 }
 
 /** The background of a diagram. Every part must be drawn inside one. */
-export function Canvas({ mode, description, focus, children }: CanvasProps): VNode {
+export function Canvas({ mode, description, focus, withheld, children }: CanvasProps): VNode {
   const parts = <DiagramModeContext.Provider value={mode}>{children}</DiagramModeContext.Provider>;
   return (
     <div
       class="cluster-diagram"
       data-mode={mode}
       data-focus={focus?.join() || undefined}
+      data-withheld={withheld?.join(' ') || undefined}
       role={mode === 'live' ? 'group' : 'img'}
       aria-label={description}
     >

@@ -1,16 +1,19 @@
 import type { Frame } from '../frame/types.ts';
 import { partsNamed, type DiagramParts } from './part-names.ts';
 
-/** Returns the parts that `names` stand for, or else the subject of the narration. */
-export function focusOf(
+/** Returns the parts that some names stand for. */
+export const focusOf = (frame: Frame, names: readonly string[] = []): DiagramParts => [
+  ...new Set(names.flatMap((name) => partsNamed(frame, name))),
+];
+
+/** Returns the parts that stand out: those that the text names, or else those of the narration. */
+export function emphasisOf(
   frame: Frame,
   names: readonly string[] = [],
   narratedNames: readonly string[] = frame.narratedEvent?.names ?? [],
 ): DiagramParts {
-  const resolve = (all: readonly string[]): string[] =>
-    all.flatMap((name) => partsNamed(frame, name));
-  const named = resolve(names);
-  return [...new Set(named.length > 0 ? named : resolve(narratedNames))];
+  const named = focusOf(frame, names);
+  return named.length > 0 ? named : focusOf(frame, narratedNames);
 }
 
 /** Returns the parts to highlight for a name. If they have a common label, that label is enough. */

@@ -126,7 +126,7 @@ test('The SCC diagram opens complete, and is then built up from two servers and 
   await test.step('a paragraph moves the focus but not the time, even after a click on the status', async () => {
     await scrollToReadingLine(paragraphRevealing(page, 'name'));
     const instant = await player.playbackPosition();
-    for (const subject of [name, page.locator('[data-highlighting] [data-subject]')])
+    for (const subject of [name, page.locator('[data-highlighting] [data-highlight]')])
       await expect(subject).toHaveCSS('background-color', 'rgb(255, 234, 148)');
     await player.root.getByText('Mail is online').click();
     await page.keyboard.press('Control');
