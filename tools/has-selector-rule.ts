@@ -15,7 +15,7 @@ function enclosingRuleOf({ parent }: CssNode): Rule | undefined {
   return parent && (parent.type === 'rule' ? (parent as Rule) : enclosingRuleOf(parent));
 }
 
-function resolvedSelectorsOf(rule: Rule): Root {
+export function resolvedSelectorsOf(rule: Rule): Root {
   const selectors = parser().astSync(rule.selector);
   const enclosing = enclosingRuleOf(rule);
   return enclosing ? resolveNestedSelector(selectors, resolvedSelectorsOf(enclosing)) : selectors;

@@ -110,3 +110,13 @@ test('"down" is suggested for an offline service', () => {
     expect.stringContaining('"down"'),
   ]);
 });
+
+test.each([
+  ['ccr', '', 'disk lock', 1],
+  ['ag-three-replicas', '', 'listener', 1],
+  ['two-sites', '', 'information store', 1],
+  ['two-sites', 'detail="resources"', 'information store', 0],
+])('in %s %s, a focus on "%s" causes %i warnings', (scenario, attributes, name, count) => {
+  const text = `<Simulation scenario="${scenario}" caption="A." ${attributes} />\n\n<Show focus="${name}" />\nText.`;
+  expect(problemsForFiles({ 'content/articles/a.mdx': articleSource(text) })).toHaveLength(count);
+});

@@ -5,9 +5,8 @@ import { expect, test } from 'vitest';
 import { loadScenario } from '#authoring';
 import { Diagram } from '#components/shared/diagram/Diagram.tsx';
 import { actionsOfScriptedRun, MINUTE, planOf, type ClusterComponent } from '#model';
-import { drawnPartsOf, endingAt, narrateRun, startOfRun, type Frame } from '#presentation';
+import { endingAt, narrateRun, startOfRun, type Frame } from '#presentation';
 import { createTempContent } from '../authoring/support/content.ts';
-import { frameOf, SCENARIO_OF_EACH_LAYOUT } from './support/diagram-frames.ts';
 
 interface Case {
   readonly base: string;
@@ -211,15 +210,3 @@ test.each(cases)('a $kind in $base is drawn and explained after "$failure"', (ea
   const { headline, cause, why } = endingAt(run, start + 5 * MINUTE);
   expect([headline, cause, why].join(' ')).toContain(name);
 });
-
-test.each([...SCENARIO_OF_EACH_LAYOUT, 'two-of-each', 'three-nodes'])(
-  'the content check knows the components that the diagram of %s draws',
-  (scenario) => {
-    const frame = frameOf(scenario);
-    const known = drawnPartsOf(frame);
-    const drawn = [...draw(frame).querySelectorAll<HTMLElement>('[data-part]')].map(
-      ({ dataset }) => dataset['part'] ?? '',
-    );
-    expect(drawn.filter((id) => !known.has(id))).toEqual([]);
-  },
-);

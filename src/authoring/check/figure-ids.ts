@@ -43,20 +43,20 @@ export function collectAndCheckSimulations(
   library: ScenarioLibrary,
 ): { simulations: ArticleSimulations; problems: Problem[] } {
   const plans = new Map<string, Plan | null>();
-  const firstRuns = new Map<string, string | undefined>();
+  const tags = new Map<string, Tag>();
   const problems: Problem[] = [];
   for (const use of uses.filter(isSimulation)) {
     const plan = library.plans.get(scenarioNameOf(use, library.ids) ?? '') ?? null;
-    problems.push(...scenarioProblems(use, library), ...attentionProblems(use, plan));
+    problems.push(...scenarioProblems(use, library), ...attentionProblems(use, plan, use));
     const id = idOfSimulation(use);
     if (!id) continue;
     problems.push(...idProblems(id, plans, id === use.attributes['scenario']));
     if (plans.has(id.value)) continue;
     plans.set(id.value, plan);
-    firstRuns.set(id.value, use.attributes['run']?.value);
+    tags.set(id.value, use);
   }
   problems.push(...widgetIdProblems(uses, plans.keys()));
   const hasUnloadedScenario = [...plans.keys()].some((id) => plans.get(id) === null);
   const fallbackIds = hasUnloadedScenario ? library.ids : [];
-  return { simulations: { plans, firstRuns, fallbackIds }, problems };
+  return { simulations: { plans, tags, fallbackIds }, problems };
 }

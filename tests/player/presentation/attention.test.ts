@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { loadBuiltInScenario, runTimedActions } from '#authoring';
 import { planOf } from '#model';
 import {
-  focusOf,
+  emphasisOf,
   DIAGRAM_LAYERS,
   keyMomentsOf,
   endingAt,
@@ -44,22 +44,22 @@ describe('focus', () => {
   test('nothing stands out without a step or a name, even while a log travels', () => {
     const frame = frameAt(runOf('lcr'), 5.3);
     expect(frame.copy?.logShipping.transit?.stage).toBe('copy');
-    expect(focusOf(frame)).toEqual([]);
+    expect(emphasisOf(frame)).toEqual([]);
   });
 
   test('a failed disk is the subject, not its server', () => {
-    expect(focusOf(frameAt(runOf('lcr', '0s fail L'), 0))).toEqual(['L']);
+    expect(emphasisOf(frameAt(runOf('lcr', '0s fail L'), 0))).toEqual(['L']);
   });
 
   test('a storage group means its link and its uncopied logs', () => {
-    const focus = focusOf(frameAt(runOf('lcr', '0s suspend-copy SG1'), 30));
+    const focus = emphasisOf(frameAt(runOf('lcr', '0s suspend-copy SG1'), 30));
     expect(focus).toEqual(expect.arrayContaining(['SG1', 'current log', 'log at risk']));
   });
 
   test('names replace the step’s subject', () => {
     const frame = frameAt(runOf('scc-two-nodes', '0s power-off NODE1'), 39);
-    expect(focusOf(frame).toSorted()).toEqual(['E', 'mailbox-database']);
-    expect(focusOf(frame, ['users'])).toEqual(['users']);
+    expect(emphasisOf(frame).toSorted()).toEqual(['E', 'mailbox-database']);
+    expect(emphasisOf(frame, ['users'])).toEqual(['users']);
   });
 });
 
@@ -117,13 +117,15 @@ test.each([
   ['scc-two-nodes', 'Q', ['cluster', 'quorum']],
   ['scc-two-nodes', 'quorum disk', ['cluster', 'quorum']],
   ['scc-two-nodes', 'private network', ['networks']],
-  ['scc-two-nodes', 'heartbeat', ['heartbeats']],
+  ['scc-two-nodes', 'heartbeat', ['heartbeats', 'networks']],
   ['scc-two-nodes', 'disk lock', ['locks']],
   ['scc-two-nodes', 'database', []],
-  ['scc-two-nodes', 'network name', []],
-  ['ccr', 'witness', ['cluster', 'quorum']],
+  ['scc-two-nodes', 'network name', ['name']],
+  ['scc-two-nodes', 'NODE1.public', []],
+  ['ccr', 'vote', ['cluster', 'votes']],
+  ['ccr', 'witness', ['cluster']],
   ['lcr', 'replication service', ['shipping']],
-  ['lcr', 'information store', ['logs', 'resources']],
+  ['lcr', 'information store', ['logs']],
   ['ag-three-replicas', 'vote', ['votes']],
   ['ag-three-replicas', 'lease', ['lease']],
   ['ag-three-replicas', 'health check timeout', ['health-check']],

@@ -124,12 +124,14 @@ function contradictionWarnings(cue: Tag, tags: readonly Tag[], plan: Plan): Prob
  * @param uses all the components of the article
  * @param plan the plan of the tag's simulation, or null if it has none
  * @param first the run that the simulation's tag names
+ * @param figure that tag, unless the simulation is on another site
  */
 export function doOrShowProblems(
   use: Tag,
   uses: readonly Tag[],
   plan: Plan | null,
   first: string | undefined,
+  figure?: Tag,
 ): Problem[] {
   const errors = [
     ...actionProblems(use, plan),
@@ -137,7 +139,7 @@ export function doOrShowProblems(
     ...timedActionProblems(use, plan),
     ...invalidTimeProblems(use.attributes),
     ...playProblems(use, plan),
-    ...attentionProblems(use, plan),
+    ...attentionProblems(use, plan, figure),
   ];
   if (!plan || errors.some(({ isWarning }) => !isWarning)) return errors;
   const { simulation } = use.attributes;

@@ -13,8 +13,11 @@ export const Focus = {
   notes: ['With on="none", the paragraph is not marked.'],
   isInline: true,
   isMarker: true,
-  check: ({ attributes }, { simulations }) =>
-    focusProblems(attributes['on'], [...simulations.plans.values()]),
+  check: ({ attributes }, { simulations: { plans, tags } }) =>
+    focusProblems(
+      attributes['on'],
+      [...plans].map(([id, plan]) => ({ plan, figure: tags.get(id) })),
+    ),
   cuesOf({ attributes }, table) {
     const { on, headline } = valuesOf(attributes);
     const plans = table.simulations.map((each) => planOfSimulation(table, each));

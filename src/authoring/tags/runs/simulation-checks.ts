@@ -7,8 +7,8 @@ import type { CheckContext } from '#widgets/widget.ts';
 export interface ArticleSimulations {
   /** Maps each simulation ID to its runnable scenario, or to null if that failed to load. */
   readonly plans: ReadonlyMap<string, Plan | null>;
-  /** Maps each simulation ID to the simulation's `run` attribute. */
-  readonly firstRuns: ReadonlyMap<string, string | undefined>;
+  /** Maps each simulation ID to its tag. */
+  readonly tags: ReadonlyMap<string, Tag>;
   /** If a scenario failed to load, all scenario IDs. Accepting them avoids follow-on errors. */
   readonly fallbackIds: readonly string[];
 }
@@ -28,19 +28,23 @@ interface ReferencedSimulation {
   readonly plan: Plan | null;
   /** The ID of the simulation's default run, if it names one. */
   readonly first?: string | undefined;
+  /** The simulation's own tag. */
+  readonly figure?: Tag | undefined;
   readonly problems: Problem[];
 }
 
 /** Finds the plan of the simulation that an MDX tag refers to. */
 export function findReferencedSimulation(
   use: Tag,
-  { plans, firstRuns, fallbackIds }: ArticleSimulations,
+  { plans, tags, fallbackIds }: ArticleSimulations,
   acceptsScenario = false,
 ): ReferencedSimulation {
   const { simulation } = use.attributes;
   const id = simulation?.value ?? '';
   const plan = plans.get(id);
-  if (plan !== undefined) return { plan, first: firstRuns.get(id), problems: [] };
+  const figure = tags.get(id);
+  if (plan !== undefined)
+    return { plan, figure, first: figure?.attributes['run']?.value, problems: [] };
   if (simulation) {
     if (fallbackIds.includes(simulation.value)) return { plan: null, problems: [] };
     const { location, value } = simulation;

@@ -31,7 +31,8 @@ export interface DiagramRequest extends Partial<
 }
 
 export function diagramViewOf(frame: Frame, request: DiagramRequest = {}): DiagramView {
-  const { detail = 'parts', withheld = [], isSmall = false, focus = [] } = request;
+  const { detail = 'parts', isSmall = false, focus = [] } = request;
+  const withheld = layersOfDiagram(frame, request.withheld ?? []);
   const subject = subjectOf(frame, focus, {
     showsTimeouts: detail === 'timeouts',
     withheld,
@@ -46,6 +47,4 @@ export const undrawnLayersOf = (
   { withheld, detail }: DiagramView,
 ): readonly DiagramLayer[] =>
   // The simplest diagram never has a healthy quorum disk.
-  layersOfDiagram(frame).filter(
-    (layer) => withheld.includes(layer) || (layer === 'quorum' && detail === 'first'),
-  );
+  detail === 'first' ? layersOfDiagram(frame, [...withheld, 'quorum']) : withheld;
