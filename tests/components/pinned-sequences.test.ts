@@ -70,7 +70,7 @@ test('a figure is not pinned unless it says that it fits', () => {
 
 test.each([
   ['scc-two-nodes', 'parts', true],
-  ['scc-two-nodes', 'first', false],
+  ['scc-two-nodes', 'first', true],
   ['scc-four-nodes', 'parts', true],
   ['lcr', 'parts', true],
   ['ag-two-replicas', 'parts', true],

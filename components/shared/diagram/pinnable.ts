@@ -6,7 +6,6 @@ import {
 } from '#presentation';
 import type { DiagramLayoutProps } from './diagram-props.ts';
 import { showsDisks } from './sites/frame-queries.ts';
-import { isStorageElastic } from './storage/StorageLayout.tsx';
 
 type Diagram = Pick<DiagramLayoutProps, 'frame' | 'detail'> & {
   /** The layers that the figure leaves out. */
@@ -19,7 +18,7 @@ const FITS: Readonly<Record<DiagramLayoutName, (diagram: Diagram) => boolean>> =
     fitsOneRow(frame) &&
     (hidden.includes('storage') || !showsDisks(frame, false)) &&
     frame.feeds.length === 0,
-  storage: isStorageElastic,
+  storage: () => true,
 };
 
 /** True if a diagram is low enough to be pinned above its text on a phone. */

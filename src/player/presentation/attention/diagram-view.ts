@@ -20,6 +20,8 @@ export interface DiagramView {
   readonly isSmall: boolean;
   /** True if the author has chosen no focus, as in the playground. */
   readonly isUnguided: boolean;
+  /** True if the page sets the sizes of the rows, which then do not stretch to fill their area. */
+  readonly hasFixedRows?: boolean;
 }
 
 /** What a page asks of a diagram. */
