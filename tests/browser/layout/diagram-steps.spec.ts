@@ -41,7 +41,7 @@ const SCENARIOS: Readonly<Record<string, Checks>> = {
   'scr-site-lost': { labels: 'low' },
   'scc-two-nodes': { labels: 'low', areas: ALL_AREAS },
   'scc-storage': { fault: 'cut off' },
-  'two-of-each': { labels: 'low', areas: ALL_AREAS, fault: '✕ Switch' },
+  'two-of-each': { labels: 'low', areas: ALL_AREAS, fault: 'failed' },
   'three-nodes': { labels: 'tall' },
   'two-sites': { labels: 'low', areas: WIDE_AREAS, fault: 'missed' },
   'share-back-unnoticed': { labels: 'tall' },

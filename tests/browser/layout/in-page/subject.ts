@@ -35,9 +35,17 @@ function isInside(element: Element, area: Element): boolean {
   return Math.max(...overhangs) <= EDGE_PX;
 }
 
-const hasEllipsis = (element: Element): boolean =>
-  getComputedStyle(element).textOverflow === 'ellipsis' &&
-  element.scrollWidth > element.clientWidth;
+/** `scrollWidth` would miss a text that only reaches into the padding. */
+function hasEllipsis(element: HTMLElement): boolean {
+  const { textOverflow, paddingLeft, paddingRight } = getComputedStyle(element);
+  if (textOverflow !== 'ellipsis') return false;
+  const range = new Range();
+  range.selectNodeContents(element);
+  const scale = element.getBoundingClientRect().width / element.offsetWidth;
+  const room =
+    element.clientWidth - Number.parseFloat(paddingLeft) - Number.parseFloat(paddingRight);
+  return range.getBoundingClientRect().width / scale > room + 1;
+}
 
 function problemsOf(part: HTMLElement, area: Element): string[] {
   const labels = labelsIn(part);
@@ -63,11 +71,14 @@ function problemsAt({ do: actions, focus, labels = [] }: Moment, area: HTMLEleme
         ] as const,
     ),
   ] as const;
-  return subjects.flatMap(([name, elements]) => {
+  const problems = subjects.flatMap(([name, elements]) => {
     const shown = elements.filter(isShown);
     if (shown.length === 0) return `${name} is not drawn`;
     return shown.flatMap((part) => problemsOf(part, area)).map((problem) => `${name}: ${problem}`);
   });
+  // Only the sites layout may scroll.
+  const columns = area.querySelector('.two-columns');
+  return columns && !isInside(columns, area) ? [...problems, 'the diagram has grown'] : problems;
 }
 
 /** Scrolls to a moment's paragraph. Returns the diagram's area once the figure shows that moment. */

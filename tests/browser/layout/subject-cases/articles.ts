@@ -12,9 +12,9 @@ const TEXT = 'This paragraph is about one part of the cluster, and is long enoug
   2,
 );
 
-const blocksOf = ({ id, moments }: SubjectCase): string[] => [
+const blocksOf = ({ id, detail = 'parts', moments }: SubjectCase): string[] => [
   `## ${id} cluster`,
-  `<Simulation scenario="${id}" caption="The cluster." />`,
+  `<Simulation scenario="${id}" detail="${detail}" caption="The cluster." />`,
   ...moments.map(
     ({ at = 'end', focus }, index) =>
       `<Show run="fault-${index}" at="${at}" focus="${focus}" />\n${TEXT}`,

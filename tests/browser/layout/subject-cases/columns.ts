@@ -9,6 +9,7 @@ const SHAPES: readonly Shape[] = [
   { design: 'scc', nodes: 4, hasLongNames: true },
   { design: 'ccr', nodes: 2, hasLongNames: true },
   { design: 'ccr', nodes: 2, feeds: 2, switches: 3, hasLongNames: true },
+  { design: 'ccr', nodes: 2, feeds: 4, switches: 4 },
   { design: 'scr', nodes: 2, feeds: 2, switches: 1 },
   { design: 'lcr', nodes: 1, feeds: 2, switches: 2 },
 ];
@@ -50,4 +51,53 @@ const TWO_RACKS: SubjectCase = {
   ],
 };
 
-export const COLUMN_CASES: readonly SubjectCase[] = [...SHAPES.map(generate), TWO_RACKS];
+/** It has no mail, and two private networks. */
+const FILE_SERVER: SubjectCase = {
+  id: 'file-server',
+  nodeCount: 2,
+  scenario: {
+    profile: 'windows-server-2003',
+    subject: 'FILES',
+    seed: 1,
+    start: '1m',
+    nodes: [
+      { id: 'NODE1', paths: 2 },
+      { id: 'NODE2', paths: 2 },
+    ],
+    networks: [
+      { id: 'first', name: 'Crossover', role: 'internal' },
+      { id: 'second', name: 'Backup network', role: 'internal' },
+      { id: 'public', name: 'Public network', role: 'mixed' },
+    ],
+    storage: {
+      id: 'array',
+      disks: [
+        { id: 'Q', letter: 'Q:', holds: 'quorum' },
+        { id: 'E', letter: 'E:', holds: 'data' },
+      ],
+      controllers: ['SP-A', 'SP-B'],
+    },
+    groups: [
+      {
+        id: 'FILES',
+        owner: 'NODE1',
+        resources: [
+          { id: 'disk-Q', type: 'physical-disk', disk: 'Q' },
+          { id: 'disk-E', type: 'physical-disk', disk: 'E' },
+          { id: 'address', type: 'ip-address', network: 'public', address: '10.0.0.50' },
+        ],
+      },
+    ],
+  },
+  moments: [
+    { do: ['0s cut first', '0s cut second'], focus: 'NODE2' },
+    { do: ['0s fail array'], focus: 'SP-A' },
+  ],
+};
+
+export const COLUMN_CASES: readonly SubjectCase[] = [
+  ...SHAPES.map(generate),
+  { ...generate({ design: 'scc', nodes: 2, feeds: 2, switches: 1 }), detail: 'first' },
+  TWO_RACKS,
+  FILE_SERVER,
+];

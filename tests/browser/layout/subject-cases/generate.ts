@@ -1,4 +1,5 @@
 // Generates a scenario from the shape of a cluster, with a paragraph for each kind of part that can fail.
+import type { DetailLevel } from '#presentation';
 
 /** A paragraph, and what its figure must show. */
 export interface Moment {
@@ -14,6 +15,7 @@ export interface Moment {
 export interface SubjectCase {
   readonly id: string;
   readonly nodeCount: number;
+  readonly detail?: DetailLevel;
   readonly scenario: Readonly<Record<string, unknown>>;
   readonly moments: readonly Moment[];
 }

@@ -11,7 +11,6 @@ interface NetworkSwitchProps {
 /** Draws a switch with its name. It is red if it has failed, and dark if it has no power. */
 export function NetworkSwitch({ device, line }: NetworkSwitchProps): VNode {
   const { id, name, state } = device;
-  const isDown = state === 'cut' || state === 'no-power';
   return (
     <Part
       id={id}
@@ -21,7 +20,7 @@ export function NetworkSwitch({ device, line }: NetworkSwitchProps): VNode {
       data-line={line}
     >
       <span class="network-switch" data-state={state}>
-        {isDown ? `✕ ${name}` : name}
+        {name}
       </span>
     </Part>
   );

@@ -65,7 +65,9 @@ function Controller({
       data-tone={tone}
     >
       <StateIcon tone={tone} />
-      <b>{id}</b>
+      <b>
+        <bdi>{id}</bdi>
+      </b>
     </Part>
   );
 }
