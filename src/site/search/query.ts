@@ -25,13 +25,26 @@ const MATCH_VALUES = {
   longerWord: 0.1,
 };
 
-/** Readers type "2 nodes", but the text says "two nodes". */
-const NUMBER_WORDS = new Map(
-  ['two', 'three', 'four', 'five', 'six', 'seven', 'eight'].map((word, index) => [
-    `${index + 2}`,
-    word,
-  ]),
-);
+/** Readers type "2 async replicas", but the text says "two asynchronous replicas". */
+const FULL_WORDS = new Map([
+  ...['two', 'three', 'four', 'five', 'six', 'seven', 'eight'].map(
+    (word, index) => [`${index + 2}`, word] as const,
+  ),
+  ...Object.entries({
+    admin: 'administrator',
+    app: 'application',
+    async: 'asynchronous',
+    auto: 'automatic',
+    config: 'configuration',
+    db: 'database',
+    dbs: 'database',
+    info: 'information',
+    max: 'maximum',
+    mgmt: 'management',
+    repl: 'replication',
+    sync: 'synchronous',
+  }),
+]);
 
 export interface Term {
   readonly word: string;
@@ -71,7 +84,7 @@ function variantsOf(searchIndex: PreparedSearchIndex, word: string, isLastWord: 
   const add = (words: readonly string[], value: number): void => {
     for (const variant of words) variants.set(variant, Math.max(value, variants.get(variant) ?? 0));
   };
-  const spelledOut = NUMBER_WORDS.get(word);
+  const spelledOut = FULL_WORDS.get(word);
   if (spelledOut) add([spelledOut], 1);
   const inflections = inflectionsOf(searchIndex, spelledOut ?? word);
   add(inflections, MATCH_VALUES.sameStem);

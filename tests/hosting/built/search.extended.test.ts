@@ -106,6 +106,8 @@ test.each([
   ['Restore-StorageGroupCopy', /#activating-the-passive-copy/],
   ['availability group data files lost but no failover', /#faults-that-do-not-cause-a-failover/],
   ['41414', /#cause-replica-disconnected/],
+  ['sync vs async replica which one loses data', /#asynchronous-commit-can-lose-data/],
+  ['db won’t mount after failover', /#event-mount-failed/],
   ['drain vs pause', /#pausing-draining-and-stopping-a-node/],
   ['recover deleted mailbox', /#recover-a-mailbox-from-a-lagged-copy/],
 ])('“%s” finds its section in the top three results', (query, expected) => {
