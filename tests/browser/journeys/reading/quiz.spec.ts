@@ -111,6 +111,22 @@ for (const viewport of [PINNED_PHONE, SMALL_PHONE])
     }
   });
 
+test('A pinned question has an edge, and leaves most of the room to its explanation @phone', async ({
+  page,
+}) => {
+  await page.setViewportSize(PINNED_PHONE);
+  await page.goto(fixture('built-up-replication'));
+  const question = page.locator('.predict > p').first();
+  await page.locator('.guess').first().press('Enter');
+  await expect(question).toHaveCSS('position', 'sticky');
+  await expect(question).toHaveCSS('border-bottom-width', '1px');
+  const share = await question.evaluate((element) => {
+    element.textContent = 'This question is as long as any. '.repeat(6);
+    return element.clientHeight / (innerHeight - Number.parseFloat(getComputedStyle(element).top));
+  });
+  expect(share).toBeLessThan(0.4);
+});
+
 test('A guess is marked on the timeline of its quiz’s run, but not of an inline action @phone', async ({
   page,
 }) => {
