@@ -6,6 +6,8 @@ const REPEAT_CLICK_MS = 2_000;
 /** The double-click interval. Browsers do not report the system's own, and touch screens do not count clicks. */
 export const DOUBLE_CLICK_MS = 400;
 const SAME_SPOT_PX = 24;
+/** A finger moves further than a mouse between the halves of a double tap. */
+const DOUBLE_TAP_PX = 48;
 
 /** The last click that was accepted, and what has happened since. */
 interface AcceptedClick {
@@ -23,17 +25,20 @@ interface AcceptedClick {
 }
 
 let lastClick: AcceptedClick = { x: 0, y: 0, at: -Infinity, control: null, label: undefined };
+/** True if the latest press was a touch. In some browsers, a click does not tell. */
+let isTouch = false;
 
 const controlOf = ({ target }: Event): Element | null =>
   (target as Element).closest('button, [role="button"], a, summary, [data-part]');
 
 const isOnNewControl = (event: Event): boolean => controlOf(event) !== lastClick.control;
 
-const isOnSameSpot = ({ clientX, clientY }: MouseEvent): boolean =>
-  Math.hypot(clientX - lastClick.x, clientY - lastClick.y) < SAME_SPOT_PX;
-
 /** Uses the time of the input, because a slow device may handle the event much later. */
 const isWithin = ({ timeStamp }: Event, ms: number): boolean => timeStamp - lastClick.at < ms;
+
+const isOnSameSpot = (event: MouseEvent): boolean =>
+  Math.hypot(event.clientX - lastClick.x, event.clientY - lastClick.y) <
+  (isTouch && isWithin(event, DOUBLE_CLICK_MS) ? DOUBLE_TAP_PX : SAME_SPOT_PX);
 
 /** Any diagram element counts as changed, because it may re-render only after the second click. */
 const hasChanged = (control: Element | null): boolean =>
@@ -77,6 +82,11 @@ function notePress(press: MouseEvent): void {
   lastClick.isPressOnNewControl = isOnSameSpot(press) && isOnNewControl(press);
 }
 
+function notePointer(press: PointerEvent): void {
+  isTouch = press.pointerType === 'touch';
+  notePress(press);
+}
+
 /** Sliders, dropdowns and the focus respond to the press, before there is a click to ignore. */
 function filterPress(press: MouseEvent): void {
   // The page can move between a touch and the mouse events that follow it.
@@ -109,7 +119,7 @@ export function ignoreAccidentalClicks(): void {
   // The browser cancels the pointer when a touch starts to scroll.
   for (const type of ['wheel', 'pointercancel'])
     document.addEventListener(type, noteScroll, { capture: true, passive: true });
-  document.addEventListener('pointerdown', notePress, { capture: true });
+  document.addEventListener('pointerdown', notePointer, { capture: true });
   document.addEventListener('input', filterInput, { capture: true });
   document.addEventListener('mousedown', filterPress, { capture: true });
   document.addEventListener('click', filterClick, { capture: true });

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
+import { scrollAutomatically } from '../../article/index.ts';
 
 /** Shows the latest output between the sticky bars. After an action, also shows as much of the diagram as fits. */
 function scrollToResult(button: Element): void {
@@ -11,10 +11,9 @@ function scrollToResult(button: Element): void {
   const bottom = Math.min(log.bottom, boxOf('.exercise-log > :last-child').bottom);
   const visibleTop = boxOf('.exercise-headline').bottom;
   const visibleBottom = innerHeight - boxOf('.exercise-finish[data-suggested=true]').height;
-  window.scrollBy({
-    top: Math.max(Math.min(0, top - visibleTop), Math.ceil(bottom - visibleBottom)),
-    behavior: prefersReducedMotion() ? 'instant' : 'smooth',
-  });
+  const distance = Math.max(Math.min(0, top - visibleTop), Math.ceil(bottom - visibleBottom));
+  // Even at a distance of 0, this keeps a double tap from taking the step twice.
+  scrollAutomatically(distance, true);
 }
 
 /** Returns a click handler that scrolls to a step's result once it has rendered. The keyboard keeps its place. */

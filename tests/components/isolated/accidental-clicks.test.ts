@@ -11,12 +11,12 @@ beforeEach(() => {
   sendToNewButton('click', 10_000);
 });
 
-/** Sends a mouse event to a new button, always at the same spot. Returns true if it is accepted. */
-function sendToNewButton(type: string, delay: number, detail = 1, label = ''): boolean {
+/** Sends a mouse event to a new button, `offset` pixels from one spot. Returns true if it is accepted. */
+function sendToNewButton(type: string, delay: number, detail = 1, label = '', offset = 0): boolean {
   const event = new MouseEvent(type, {
     bubbles: true,
     cancelable: true,
-    clientX: 50,
+    clientX: 50 + offset,
     clientY: 50,
     detail,
   });
@@ -64,6 +64,19 @@ test('the second half of a double click is ignored, even after a scroll', () => 
   expect(sendToNewButton('mousedown', 100, 2)).toBe(false);
   expect(sendToNewButton('click', 50, 2)).toBe(false);
 });
+
+test.each([
+  ['touch', 200, 35, false],
+  ['touch', 200, 60, true],
+  ['touch', 700, 35, true],
+  ['mouse', 200, 35, true],
+])(
+  'a %s press on another button after %i ms and %i px away is accepted: %s',
+  (pointerType, delay, offset, isAccepted) => {
+    document.body.dispatchEvent(new PointerEvent('pointerdown', { pointerType }));
+    expect(sendToNewButton('click', delay, 1, '', offset)).toBe(isAccepted);
+  },
+);
 
 test('an ignored click does not reach other listeners on the document', () => {
   const listener = vi.fn<() => void>();

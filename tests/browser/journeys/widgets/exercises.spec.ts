@@ -1,7 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../../support/accessibility.ts';
+import { installClock } from '../../support/clock.ts';
 import { FIXTURE_SITE_PATH, fixture } from '../../support/fixtures.ts';
-import { scrollToAndMeasure, waitUntilStill } from '../../support/scrolling.ts';
+import { scrollToAndMeasure, topOf, waitUntilStill } from '../../support/scrolling.ts';
 import { expect, test } from '../../support/test.ts';
 
 const ARTICLE = fixture('exercises');
@@ -47,6 +48,41 @@ test('a double click takes a step once', async ({ page }) => {
   await waitUntilStill(page);
   await button(exercise, 'Undo').click();
   await expect(exercise.locator('.exercise-workbench')).toHaveAttribute('data-has-acted', 'false');
+});
+
+test('a double tap takes one step, although the finger slips and the page moves @phone', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await installClock(page);
+  const exercise = await open(page, LINK);
+  const outputs = exercise.locator('.exercise-log > div:has(> span)');
+  const repair = exercise.locator('[data-step=cable]');
+  await expect(repair).toBeVisible();
+  await page.clock.pauseAt(Date.now() + 600_000);
+  const { x, y, height } = await scrollToAndMeasure(repair);
+  await page.touchscreen.tap(x + 100, y + height / 2);
+  await page.clock.runFor(200);
+  await expect(outputs).toHaveCount(1);
+
+  // A page that is moving can bring any step under the finger.
+  const other = exercise.locator('[data-step=activate]');
+  await expect(async () => {
+    await other.evaluate((step, top) => scrollBy(0, step.getBoundingClientRect().top - top), y);
+    expect(await topOf(other)).toBeCloseTo(y, -1);
+  }).toPass();
+  await page.touchscreen.tap(x + 135, y + height / 2);
+  await page.clock.runFor(100);
+  await expect(outputs).toHaveCount(1);
+
+  await test.step('the keyboard works at once, and a deliberate tap soon after', async () => {
+    await exercise.locator('[data-step=disks]').press('Enter');
+    await page.clock.runFor(2_000);
+    await expect(outputs).toHaveCount(2);
+    await exercise.locator('[data-step=mount]').tap();
+    await page.clock.runFor(100);
+    await expect(outputs).toHaveCount(3);
+  });
 });
 
 test('two faults look and sound the same until they are checked, which works by keyboard', async ({
