@@ -17,16 +17,10 @@ import { replaceUrlFragment } from '../../browser/url-fragment.ts';
 import { CopyButton } from '../../shared/controls/CopyButton.tsx';
 import { StateIcon } from '../../shared/controls/StateIcon.tsx';
 import type { SuggestedAction } from '../../simulation/player/panel/narration-props.ts';
-import { matchesScriptedRun } from '../../simulation/player/current-run-queries.ts';
 import type { PlayerCommands } from '../../simulation/player/commands.ts';
 import { scrollToPlayer } from '../../article/index.ts';
 import { RemainingRisksList, FailureDiagnosis, scrollToVerdict } from './FailureDiagnosis.tsx';
-
-/** True once the failover test has played to its end, or the cluster has rejected its action. */
-function isTestFinished({ $view }: SimulationStore): boolean {
-  const { cursor, narratedRun, episode } = $view.get();
-  return narratedRun.execution.refusals.length > 0 || cursor >= (episode?.end ?? Infinity);
-}
+import { finishedTestOf } from './finished-test.ts';
 
 /** Returns the IDs of the failover tests that the reader has watched to the end, latest last. */
 function useWatchedTests(simulation: SimulationStore): readonly string[] {
@@ -34,10 +28,7 @@ function useWatchedTests(simulation: SimulationStore): readonly string[] {
   useEffect(
     () =>
       simulation.$view.listen(() => {
-        if (!isTestFinished(simulation)) return;
-        const finishedTest = simulation.plan.scenario.tries.find(({ id }) =>
-          matchesScriptedRun(simulation, id),
-        );
+        const finishedTest = finishedTestOf(simulation);
         if (!finishedTest) return;
         setWatchedIds((previousIds) =>
           previousIds.at(-1) === finishedTest.id

@@ -27,6 +27,7 @@ import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 import { InstallWizard } from './InstallWizard.tsx';
 import styles from './FailoverTestPanel.css?inline';
 import { FailoverTestPanel, type OriginalAndFixedConfigurations } from './FailoverTestPanel.tsx';
+import { TestRunView } from './TestRunView.tsx';
 import { followFragment, replaceUrlFragment } from '../../browser/url-fragment.ts';
 
 const NO_CLUSTER: { built: OriginalAndFixedConfigurations | null; error: string } = {
@@ -124,6 +125,7 @@ function InstalledClusterPlayer({
       scenario={scenario}
       linkName={`built=${encodedConfiguration};run`}
       suggestedAction={suggestedAction}
+      renderRun={(run) => <TestRunView {...run} referenceScenario={referenceScenario} />}
       renderBelow={(simulation, commands) => (
         <FailoverTestPanel
           referenceScenario={referenceScenario}

@@ -46,5 +46,7 @@ export {
   describeTestResult,
   testResultsTable,
   runFailoverTest,
+  testFailureOf,
 } from './failover-tests.ts';
+export type { TestFailure } from './failover-tests.ts';
 export { INSTALLATION_STAGES } from './walkthrough/stages.ts';

@@ -133,6 +133,25 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
   expect(page.url()).toContain('disks:both');
 });
 
+test('The player’s result says that a test has failed, and in which way', async ({ page }) => {
+  const move = 'Move the mailbox server to NODE2';
+  for (const [mistake, name, failure] of [
+    ['second:later', 'Power off NODE1', 'down'],
+    ['second:later', move, 'refused'],
+    ['disks:left', move, 'down'],
+    ['disks:left', 'Power off NODE1', null],
+    ['disks:E', move, 'slow'],
+  ] as const) {
+    const player = await openSetUp(page, `#built=${mistake}`);
+    await player.root.locator('.tests').getByRole('button', { name, exact: true }).press('Enter');
+    await expect(player.root.getByRole('rowheader', { name, exact: true })).toBeVisible();
+    const verdict = player.narration.getByRole('alert');
+    if (failure) await expect(verdict).toHaveAttribute('data-test-failure', failure);
+    await expect(verdict).toHaveCount(failure ? 1 : 0);
+    await page.goto('about:blank');
+  }
+});
+
 test('A shared URL restores the cluster configuration, and an invalid URL shows an error', async ({
   page,
 }) => {
