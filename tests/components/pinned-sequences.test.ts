@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { markSequences } from '#components/annotation/sequences/mark-sequences.ts';
-import { isPinnable } from '#components/shared/diagram/pinnable.ts';
+import { fitsOneRow } from '#presentation';
 import { marker, parseWithMarkers } from '../site/support/markers.ts';
 import { frameOf } from './support/diagram-frames.ts';
 
@@ -68,18 +68,11 @@ test('a figure is not pinned unless it says that it fits', () => {
   expect(pinnedBlocksOf('| cue', '')).toEqual([]);
 });
 
-test.each([
-  ['scc-two-nodes', 'parts', true],
-  ['scc-two-nodes', 'first', true],
-  ['scc-four-nodes', 'parts', true],
-  ['lcr', 'parts', true],
-  ['ag-two-replicas', 'parts', true],
-  ['ag-two-replicas', 'timeouts', true],
-  ['three-nodes', 'parts', false],
-  ['dag-two-sites', 'parts', true],
-] as const)(
-  'whether the diagram of %s with detail "%s" is pinnable: %s',
-  (scenario, detail, expected) => {
-    expect(isPinnable({ frame: frameOf(scenario), detail })).toBe(expected);
+test.each(['scc-four-nodes', 'lcr', 'three-nodes', 'two-sites', 'dag-two-sites'])(
+  'the diagram of %s can be pinned, but not with five nodes',
+  (scenario) => {
+    const frame = frameOf(scenario);
+    const nodes = Array.from({ length: 5 }, () => frame.nodes.slice(0, 1)).flat();
+    expect([frame, { ...frame, nodes }].map(fitsOneRow)).toEqual([true, false]);
   },
 );

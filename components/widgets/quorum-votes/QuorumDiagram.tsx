@@ -241,6 +241,9 @@ function Result({ quorumState, buttonsFor }: QuorumDiagramProps): VNode {
   );
 }
 
+const COLUMNS = { narrow: 4, medium: 4, wide: 4 };
+const COLUMNS_WITH_BUTTONS = { narrow: 2, medium: 3, wide: 4 };
+
 /** Draws the quorum widget's cluster in the sites layout. */
 export function QuorumDiagram(props: QuorumDiagramProps): VNode {
   const { buttonsFor, hasTraffic = Boolean(buttonsFor) } = props;
@@ -285,6 +288,7 @@ export function QuorumDiagram(props: QuorumDiagramProps): VNode {
         <SiteMap
           sites={withEntryRequests(map, routes)}
           isLinked={map.isLinked}
+          maxColumns={buttonsFor ? COLUMNS_WITH_BUTTONS : COLUMNS}
           renderServer={(id) => (
             <>
               <Uplink isUsed={active.includes(id)} route={routes.find(({ node }) => node === id)} />

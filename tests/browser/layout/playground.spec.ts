@@ -1,7 +1,11 @@
-import { finishedResults } from '../support/playground.ts';
+import { findHiddenLabels } from '../support/hidden-labels.ts';
+import { finishedResults, openPlayground, resultOf } from '../support/playground.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ reducedMotion: 'reduce' });
+
+/** A lower stack leaves out some of its labels. */
+const LABELLED_STACK_PX = 68;
 
 test('On a laptop, the playground shows its whole diagram, and its first result plays @desktop', async ({
   page,
@@ -19,6 +23,29 @@ test('On a laptop, the playground shows its whole diagram, and its first result 
   );
   await page.locator('[data-fault]').first().click();
   await expect(player).not.toHaveAttribute('data-phase', 'rest');
+});
+
+test('On a laptop, a DAG in two sites shows its failed server and its logs @desktop', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  for (const [cluster, server] of [
+    ['dag-3-3-first', 'MBX6'],
+    ['dag-3-3-first', 'MBX1'],
+    ['dag-2-2-first', 'MBX1'],
+  ] as const)
+    await test.step(`${server} fails in ${cluster}`, async () => {
+      const player = await openPlayground(page, `playground/#cluster=${cluster}`);
+      await finishedResults(page);
+      await resultOf(page, 'server', server).getByRole('link').press('Enter');
+      await player.expectEnding();
+      await expect(player.nodeBox(server)).toBeInViewport({ ratio: 1 });
+      await expect.poll(() => findHiddenLabels(player.nodeBox(server))).toEqual([]);
+      // MBX6 has no active copy, so its failure opens no database.
+      if (server === 'MBX6') return;
+      const stack = await player.nodeBox(server).locator('.copy-data').boundingBox();
+      expect(stack?.height).toBeGreaterThanOrEqual(LABELLED_STACK_PX);
+    });
 });
 
 test('On a phone, the diagram comes before the analysis, whose rows are conditional @phone', async ({

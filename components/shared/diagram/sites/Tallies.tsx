@@ -3,7 +3,6 @@ import { describeCount } from '#helpers';
 import type { TallyView } from '#presentation';
 import { memo } from '../../rendering/memo.ts';
 import { Label } from '../parts/Part.tsx';
-import { arrange, WIDE_COLUMNS } from './arrangement.ts';
 
 const MAX_TALLIES = 2;
 /** In a narrow or a wide diagram, a longer list of members is replaced by their number. */
@@ -115,19 +114,12 @@ export const Tallies = memo(({ tallies, sites, hasMarkers = true }: TalliesProps
     shown.length < MAX_TALLIES ? tallies.filter((tally) => !shown.includes(tally)) : [];
   const isBySite = sites.length > 1 && tallies.every(({ site }) => site >= 0);
   const [left = 0, right = left] = isBySite
-    ? arrange(
-        sites.map(({ nodes }) => nodes),
-        WIDE_COLUMNS,
-      ).columns
+    ? sites.map(({ nodes }) => nodes.length)
     : shown.map(({ members }) => members.length);
   const minorities = others.length > 0 && <Minorities tallies={others} />;
   const startsWithMinority = others[0] === tallies[0];
   return (
-    <div
-      class="vote-tallies"
-      data-slots={isBySite ? left + right : undefined}
-      data-wider={left === right ? undefined : Number(right > left)}
-    >
+    <div class="vote-tallies" data-wider={left === right ? undefined : Number(right > left)}>
       {startsWithMinority && minorities}
       {shown.map((tally, index) => (
         <Tally

@@ -7,8 +7,11 @@ import type { Fraction } from '#presentation';
 export const WIDTHS = ['narrow', 'medium', 'wide'] as const;
 export type Width = (typeof WIDTHS)[number];
 
-/** The number of servers that fit side by side in a wide diagram. */
-export const WIDE_COLUMNS = 4;
+/** The number of servers that fit side by side at each width. */
+export type MaxColumns = Readonly<Record<Width, number>>;
+
+/** A wide diagram has any cluster in one row, because a second row would be out of view. */
+export const MAX_COLUMNS: MaxColumns = { narrow: 4, medium: 4, wide: 8 };
 
 /** The width of the site link, in slots. It must match the link's `flex-grow`. */
 export const LINK_WIDTH = 0.3;

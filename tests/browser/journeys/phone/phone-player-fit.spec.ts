@@ -121,6 +121,7 @@ test('The sheet of a cluster with three nodes shows its shared disks @phone', as
   await page.setViewportSize(PINNED_PHONE);
   await page.goto(fixture('several-figures'));
   await page.locator('.do[data-figure-id="three-nodes"]').dispatchEvent('click');
+  await openSheetIfPinned(page.locator('[data-simulation="three-nodes"]'));
   await expect(sheetOf(page).locator('[data-ending]')).toBeVisible();
   await expectRunToFit(sheetOf(page), 'three-nodes');
   await expect(sheetOf(page).locator('.disk-array')).toBeInViewport({ ratio: 1 });

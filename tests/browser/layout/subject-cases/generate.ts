@@ -152,6 +152,8 @@ function momentsOf(shape: Shape): Moment[] {
     design.hasPrivateNetwork && { do: ['0s cut private'], focus: 'heartbeat' },
     hasWitness && { do: ['0s fail share'], focus: 'witness' },
     shape.sites && { do: ['0s cut link'], focus: 'vote' },
+    shape.design === 'dag' && { do: [`0s power-off ${last}`], focus: 'DB1' },
+    shape.design === 'dag' && shape.sites && { do: ['0s cut link'], focus: 'members' },
     shape.design === 'ag' && { do: ['0s power-off SQL2'], at: '5s', focus: 'session timeout' },
     shape.design === 'ag' && { do: [`0s hang ${first}`], at: '5s', focus: 'lease' },
   ];

@@ -7,8 +7,10 @@ const SHAPES: readonly Shape[] = [
   { design: 'scc', nodes: 6 },
   { design: 'ag', nodes: 2, switches: 2 },
   { design: 'ag', nodes: 3, feeds: 2, sites: 2, hasLongNames: true },
+  { design: 'ag', nodes: 4, feeds: 2, switches: 2, sites: 2, hasLongNames: true },
   { design: 'ag', nodes: 5, feeds: 2, switches: 1 },
   { design: 'dag', nodes: 4, feeds: 2, switches: 2 },
+  { design: 'dag', nodes: 4, feeds: 2, sites: 2, hasLongNames: true },
   { design: 'dag', nodes: 7, sites: 2 },
   { design: 'dag', nodes: 8, feeds: 2, switches: 2, sites: 2, hasLongNames: true },
 ];
@@ -75,8 +77,35 @@ const EIGHT_NODES: SubjectCase = {
   moments: [{ do: ['0s fail feed-2'], focus: 'sw-4', labels: ['switch 4$'] }],
 };
 
+const TWO_UPSES: SubjectCase = {
+  id: 'two-upses',
+  nodeCount: 3,
+  scenario: {
+    extends: 'ag-two-replicas',
+    nodes: [
+      { id: 'SQL1', name: 'HQ-SQL01', feeds: ['ups-a'] },
+      { id: 'SQL2', name: 'HQ-SQL02', feeds: ['ups-b'] },
+      { id: 'SQL3', name: 'WH-SQL03', subnet: 'warehouse' },
+    ],
+    feeds: [
+      { id: 'ups-a', name: 'UPS A' },
+      { id: 'ups-b', name: 'UPS B' },
+    ],
+    replicas: [{ node: 'SQL1' }, { node: 'SQL2' }, { node: 'SQL3', commits: 'asynchronous' }],
+    sites: [
+      { id: 'hq', name: 'Head office', parts: ['SQL1', 'SQL2'] },
+      { id: 'wh', name: 'Warehouse', parts: ['SQL3'] },
+    ],
+  },
+  moments: [
+    { do: ['0s cut link', '12m fail ups-a'], focus: 'ups-a', labels: ['UPS B', 'No quorum'] },
+    { do: ['0s cut link', '12m fail ups-a', '25m fail ups-b'], focus: 'vote' },
+  ],
+};
+
 export const SITE_CASES: readonly SubjectCase[] = [
   ...SHAPES.map(generate),
   FOUR_REPLICAS,
   EIGHT_NODES,
+  TWO_UPSES,
 ];
