@@ -13,7 +13,7 @@ import {
 import { inputAt } from './figure-input.ts';
 import type { PlaybackCommands } from './PlaybackRow.tsx';
 
-interface WidgetFigure extends Pick<Figure, 'save'> {
+interface WidgetFigure extends Pick<Figure, 'save' | 'finish'> {
   /** Receives the state of the `StateLink` that the reader has scrolled to. */
   readonly show: (state: string | null, transition: Transition) => void;
   /** True if only the text decides the state, so that the figure's own controls never take it over. */
@@ -46,6 +46,7 @@ function connectWidget(
     show,
     inputAt: (...input) => (widget().isLedByText ? undefined : inputAt(...input)),
     save: () => widget().save?.(),
+    finish: () => widget().finish?.() ?? false,
     act(button) {
       const state = button.dataset['do'] ?? '';
       const { act, rewind } = widget();

@@ -1,5 +1,5 @@
 /** The width of an article's header with the built-in links and a name of `NAME_LENGTH` characters. */
-const BASE_REM = 60;
+const BASE_REM = 62;
 const NAME_LENGTH = 13;
 // These estimates are generous, because the links use the reader's system font.
 const NAME_CHARACTER_REM = 0.65;

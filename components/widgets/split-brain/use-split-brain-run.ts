@@ -98,6 +98,10 @@ export function useSplitBrainRun(product: SplitBrainProductId): SplitBrainPlayer
     playback,
     save: () => () => setDisplayed({ ...displayed, isPlaying: false }),
     act: (text) => startRun(parseSplitBrainRun(product, text)),
+    finish() {
+      setDisplayed((current) => ({ ...current, elapsed: Infinity }));
+      return isPlaying;
+    },
     rewind: (text) => setDisplayed({ run: parseSplitBrainRun(product, text), elapsed: 0 }),
     show: (text) =>
       setDisplayed({
