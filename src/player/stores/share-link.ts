@@ -5,4 +5,4 @@ import type { SimulationView } from './view.ts';
 export const shareLinkOf = (
   { narratedRun, cursor, episode }: SimulationView,
   name?: string,
-): string => buildShareLinkFragment(narratedRun.execution.run, cursor, name, episode?.from);
+): string => buildShareLinkFragment(narratedRun.execution.run, cursor, name, episode?.partStarts);

@@ -38,35 +38,56 @@ test.each([
   expect(perform(simulation, second)[0] === moment).toBe(continues);
 });
 
-test.each([
-  [['crash information-store', 'fail Q'], true],
-  [['crash information-store', 'fail Q', 'repair Q'], true],
-  [['power-off NODE1', 'power-on NODE1', 'power-off NODE2'], true],
-  [['power-off NODE1', 'power-on NODE1'], false],
-])('after %j, a share link opens the sender’s timeline', (actions, isLaterEpisode) => {
-  const [sender, recipient] = [createTestSimulation(), createTestSimulation()];
-  for (const action of actions) perform(sender, action);
-  const link = encodedRunOf(shareLinkOf(sender.$view.get()));
-  expect(link.includes(';from=')).toBe(isLaterEpisode);
+const timelineOf = ({ $view }: Simulation) => {
+  const { from, until, moments } = $view.get().episode ?? {};
+  return { from, until, moments };
+};
+
+const linkOf = ({ $view }: Simulation): string => encodedRunOf(shareLinkOf($view.get()));
+
+function opened(scenario: string, link: string): Simulation {
+  const recipient = createTestSimulation(scenario);
   recipient.open(parseShareLink(recipient.plan, link));
-  const timelineOf = ({ $view }: Simulation) => {
-    const { from, until, moments = [] } = $view.get().episode ?? {};
-    return { from, until, first: moments[0]?.headline, last: moments.at(-1)?.headline };
-  };
-  expect(timelineOf(recipient)).toEqual(timelineOf(sender));
+  return recipient;
+}
+
+test.each([
+  ['scc-two-nodes', 'power-off NODE1; crash information-store'],
+  ['scc-two-nodes', 'crash information-store; fail Q'],
+  ['scc-two-nodes', 'crash information-store; fail Q; repair Q'],
+  ['scc-two-nodes', 'power-off NODE1; power-on NODE1'],
+  ['scc-two-nodes', 'power-off NODE1; power-on NODE1; power-off NODE2'],
+  ['scc-two-nodes', 'fail L; next; next'],
+  ['scc-two-nodes', 'hang NODE1; rewind; cut private'],
+  ['lcr', 'suspend-copy SG1; fail L; next'],
+  ['dag', 'power-off MBX3; fail DB4.MBX1; next'],
+  ['all-faults-scc', 'script; power-off NODE2'],
+])('in %s after %s, a share link opens the sender’s timeline', (scenario, presses) => {
+  const sender = createTestSimulation(scenario);
+  for (const press of presses.split('; ')) {
+    const view = sender.$view.get();
+    if (press === 'next') sender.takeStep(endingOf(view)?.next as NextStep);
+    else if (press === 'script') sender.playScriptedRun('server-without-power');
+    else if (press === 'rewind') sender.seek((view.episode?.from ?? 0) + 8_000);
+    else sender.act(press);
+    if (press !== 'rewind') sender.skipToEnding();
+    expect(sender.$view.get().notice).toBe('');
+    const recipient = opened(scenario, linkOf(sender));
+    expect(timelineOf(recipient)).toEqual(timelineOf(sender));
+    expect(linkOf(recipient)).toBe(linkOf(sender));
+  }
 });
 
-test('a link whose timeline starts at no action counts from the first action', () => {
-  const simulation = createTestSimulation();
-  perform(simulation, 'power-off NODE1');
-  const sent = simulation.$view.get();
-  const link = encodedRunOf(shareLinkOf(sent)).replace(';do=', ';from=1;do=');
-  simulation.open(parseShareLink(simulation.plan, link));
-  expect(simulation.$view.get()).toMatchObject({
-    notice: '',
-    episode: { from: sent.episode?.from },
-  });
-});
+test.each(['1', '1,60201', '60201,60201', '60201,5', '60201,999999999999999'])(
+  'a link with the invalid timeline from=%s counts from the first action',
+  (from) => {
+    const sender = createTestSimulation();
+    perform(sender, 'power-off NODE1');
+    const recipient = opened('scc-two-nodes', linkOf(sender).replace(';do=', `;from=${from};do=`));
+    expect(recipient.$view.get().notice).toBe('');
+    expect(timelineOf(recipient)).toEqual(timelineOf(sender));
+  },
+);
 
 test('a repair during playback drops the moments that it prevents', () => {
   const simulation = createTestSimulation();

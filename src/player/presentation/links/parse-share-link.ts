@@ -15,8 +15,8 @@ export type ParsedShareLink =
   | {
       readonly actions: readonly TimedAction[];
       readonly at: Instant;
-      /** The time of the action from which the timeline counts. The default is the first action. */
-      readonly from?: Instant | undefined;
+      /** The start of each part of the timeline. Without any, it is one part from the first action. */
+      readonly partStarts?: readonly Instant[];
       /** The changes to the scenario since the link was created. Empty if there are none. */
       readonly scenarioChanges: string;
       /** True if the link uses a newer scenario version than the page. */
@@ -27,7 +27,7 @@ export type ParsedShareLink =
   | { readonly actions: null; readonly error: string };
 
 const LINK_PATTERN =
-  /^([^@;]{1,100})@(\d{1,6})(;play)?;at=(\d{1,15})(?:;from=(\d{1,15}))?(?:;do=(.+))?$/s;
+  /^([^@;]{1,100})@(\d{1,6})(;play)?;at=(\d{1,15})(?:;from=(\d{1,15}(?:,\d{1,15})*))?(?:;do=(.+))?$/s;
 const TIMED_ACTION_PATTERN = /^(\d{1,15}):(.+)$/s;
 /** Matches a comma between two actions, but not a comma inside an action. */
 const ACTION_SEPARATOR = /,(?=\d+:)/;
@@ -76,6 +76,19 @@ function schedulingProblemOf({ scenario }: Plan, actions: readonly TimedAction[]
   return null;
 }
 
+/** Returns the times in a link's `from`, or none unless they begin with an action and are in order. */
+function parsePartStarts(
+  text: string,
+  delay: number,
+  actions: readonly TimedAction[],
+): readonly Instant[] {
+  const starts = text ? text.split(',').map((start) => Number(start) + delay) : [];
+  const isValid =
+    actions.some(({ at }) => at === starts[0]) &&
+    starts.every((at, index) => at > (starts[index - 1] ?? -1) && at <= LIMITS.longestRun);
+  return isValid ? starts : [];
+}
+
 /**
  * Parses a fragment written by `buildShareLinkFragment`, without its `name=` prefix. The text is
  * untrusted, so its length is limited to `maxLength`.
@@ -89,7 +102,7 @@ export function parseShareLink(
     return invalidLink(
       `This link is too long: it has ${describeCount(text.length, 'character')}, and the limit is 2,000.`,
     );
-  const [, id, version = '', play, at = '', from, actionsText = ''] =
+  const [, id, version = '', play, at = '', from = '', actionsText = ''] =
     LINK_PATTERN.exec(cleanUrlFragment(text)) ?? [];
   if (id === undefined) return invalidLink(INCOMPLETE_LINK_MESSAGE);
   const { scenario } = plan;
@@ -109,7 +122,7 @@ export function parseShareLink(
   return {
     actions,
     at: Math.min(Number(at) + delay, LIMITS.longestRun),
-    from: actions.find((action) => action.at === Number(from) + delay)?.at,
+    partStarts: parsePartStarts(from, delay, actions),
     scenarioChanges: changeNotes.join(' '),
     isNewerVersion: Number(version) > scenario.version,
     autoplay: play !== undefined,

@@ -40,14 +40,15 @@ export function buildSimulateShellCommand({ plan, actions }: Run): string {
  * `#run=scc-two-nodes@3;at=97200;do=60200:power-off+NODE1,…`.
  * Times are scenario milliseconds. In an action, a space becomes `+`, a comma `%2C` and a percent
  * sign `%25`. The seed and parameters come from the scenario. `name` is a simulation's id, or `run`
- * for the first simulation of that scenario on the page. `from` is the time of the action from which
- * the timeline counts. The link omits it if that is the first action.
+ * for the first simulation of that scenario on the page. `partStarts` are the time of the action from
+ * which the timeline counts, and the times at which the reader continued it. The link lists them in
+ * `from`, unless the timeline is one part that starts with the first action.
  */
 export function buildShareLinkFragment(
   { plan, actions }: Run,
   at: Instant,
   name = 'run',
-  from?: Instant,
+  partStarts: readonly Instant[] = [],
 ): string {
   const { id, version } = plan.scenario;
   const encodedActions = actions.map(
@@ -55,7 +56,8 @@ export function buildShareLinkFragment(
       `${when}:${formatAction(action).replaceAll('%', '%25').replaceAll(' ', '+').replaceAll(',', '%2C')}`,
   );
   const actionsField = encodedActions.length > 0 ? `;do=${encodedActions.join(',')}` : '';
-  const fromField = from === undefined || from === actions[0]?.at ? '' : `;from=${from}`;
+  const isDefault = partStarts.every((start) => start === actions[0]?.at);
+  const fromField = isDefault ? '' : `;from=${partStarts.join()}`;
   return `#${name}=${id}@${version};at=${at}${fromField}${actionsField}`;
 }
 
