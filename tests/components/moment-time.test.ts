@@ -12,6 +12,10 @@ test.each([
   [599_400, '9 min 59 s'],
   [659_600, '11 min'],
   [765_000, '12 min'],
+  [172_740_000, '47 h 59 min'],
+  [172_800_000, '2 days'],
+  [259_080_000, '3 days'],
+  [506_884_852, '5 days 21 h'],
 ])('a moment after %i ms is labelled %s', (elapsed, label) => {
   expect(describeMomentTime({ eventAt: from + elapsed }, { from })).toBe(label);
 });

@@ -2,5 +2,5 @@
 export function withNonBreakingUnits(text: string): string {
   return text
     .replaceAll(/(\d h) (?=\d+ min\b)/g, '$1\u00a0')
-    .replaceAll(/(\d) (?=(?:ms|s|min|h|%)(?!\w))/g, '$1\u00a0');
+    .replaceAll(/(\d) (?=(?:ms|s|min|h|days|%)(?!\w))/g, '$1\u00a0');
 }

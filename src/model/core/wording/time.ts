@@ -1,7 +1,13 @@
 import type { Instant, Milliseconds } from '../kernel/instant.ts';
-import { HOUR, MINUTE, SECOND } from '../kernel/time-units.ts';
+import { DAY, HOUR, MINUTE, SECOND } from '../kernel/time-units.ts';
 
-/** Formats a rounded duration for display: `0.8 s`, `43 s`, `2 min 5 s`, `1 h 3 min`. */
+function describeDays(duration: Milliseconds): string {
+  const rounded = Math.round(duration / HOUR) * HOUR;
+  const days = `${Math.floor(rounded / DAY)} days`;
+  return rounded % DAY === 0 ? days : `${days} ${(rounded % DAY) / HOUR} h`;
+}
+
+/** Formats a rounded duration for display: `0.8 s`, `43 s`, `2 min 5 s`, `1 h 3 min`, `5 days 21 h`. */
 export function describeDuration(duration: Milliseconds): string {
   if (duration < 10_000) {
     const roundedSeconds = Math.round(duration / 100) / 10;
@@ -13,6 +19,7 @@ export function describeDuration(duration: Milliseconds): string {
   if (minutes < 60)
     return seconds % 60 === 0 ? `${minutes} min` : `${minutes} min ${seconds % 60} s`;
   const hours = Math.floor(minutes / 60);
+  if (hours >= 48) return describeDays(duration);
   return minutes % 60 === 0 ? `${hours} h` : `${hours} h ${minutes % 60} min`;
 }
 
