@@ -114,3 +114,13 @@ test('the first label is the action from which the downtime counts, and not the 
   const outage = narratedRun.timeline.service.find(({ value }) => value !== 'online');
   expect(markersOf(episode, 2)[0]?.eventAt).toBe(outage?.from);
 });
+
+test.each([
+  [60_000, undefined],
+  [259_200_000, '3 days'],
+])('%i ms after the last marker, the playback position has the label %s', (elapsed, label) => {
+  const simulation = createTestSimulation('lcr');
+  simulation.act('suspend-copy SG1\nfill L 33GB');
+  simulation.seek(simulation.$view.get().cursor + elapsed);
+  expect(renderTimeline(simulation, true).querySelector('.position-time')?.textContent).toBe(label);
+});

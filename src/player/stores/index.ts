@@ -5,6 +5,7 @@ export { endingOf, isAtEnding } from './ending.ts';
 export type { Episode, EpisodeLimits } from './episode.ts';
 export { createPlayback, spacedFrameScheduler } from './clock.ts';
 export type { FrameScheduler, Playback } from './clock.ts';
+export { stepsOf } from './navigation.ts';
 export { PLAYBACK_SPEEDS, frameGapOf } from './playback.ts';
 export type { PlaybackSpeed } from './playback.ts';
 export { playerModeOf } from './player-mode.ts';

@@ -1,5 +1,5 @@
 import { DAY, type Instant } from '#model';
-import { repeatedRetriesOf, type KeyMoment } from '#presentation';
+import { repeatedRetriesOf, type KeyMoment, type NarratedEvent } from '#presentation';
 import { firstEpisodeOf, episodeToReplay, type EpisodeLimits } from './episode.ts';
 import type { SimulationView, ViewUpdater, ViewStore } from './view.ts';
 
@@ -22,24 +22,30 @@ export interface RunNavigation {
   readonly waitLonger: () => void;
 }
 
+const lastStopOf = ({ narratedRun, episode, seenUntil }: SimulationView): Instant =>
+  Math.max(episode?.end ?? narratedRun.end, seenUntil);
+
+/** Returns the narrated events that stepping visits. It skips repeated retries. */
+export function stepsOf(view: SimulationView): readonly NarratedEvent[] {
+  const isSkipped = repeatedRetriesOf(view.narratedRun);
+  const end = lastStopOf(view);
+  return view.narratedRun.timeline.captions.filter(
+    ({ at }, index) => !isSkipped[index] && at < end,
+  );
+}
+
 /**
- * Returns the times at which stepping stops: the start of each narrated event, and the ending. With
- * `reducedMotion`, it stops at each event's end, so that progress indicators appear nearly full.
- * Repeated retries are skipped.
+ * Returns the times at which stepping stops: the start of each step, and the ending. With
+ * `reducedMotion`, it stops at each step's end, so that progress indicators appear nearly full.
  */
-function stepTimesOf(
-  { narratedRun, episode, seenUntil }: SimulationView,
-  reducedMotion: boolean,
-): readonly Instant[] {
+function stepTimesOf(view: SimulationView, reducedMotion: boolean): readonly Instant[] {
+  const { narratedRun, episode } = view;
   const { captions } = narratedRun.timeline;
   const until = episode?.until ?? narratedRun.end;
-  const end = Math.max(episode?.end ?? until, seenUntil);
-  const isSkipped = repeatedRetriesOf(narratedRun);
-  const endOf = (at: Instant, index: number): Instant =>
-    Math.min(captions[index + 1]?.at ?? end, at < until ? until : end) - 1;
-  const stops = captions.flatMap(({ at }, index) =>
-    isSkipped[index] || at >= end ? [] : reducedMotion ? endOf(at, index) : at,
-  );
+  const end = lastStopOf(view);
+  const endOf = (at: Instant): Instant =>
+    Math.min(captions.find((next) => next.at > at)?.at ?? end, at < until ? until : end) - 1;
+  const stops = stepsOf(view).map(({ at }) => (reducedMotion ? endOf(at) : at));
   return [...stops, until, end].toSorted((a, b) => a - b);
 }
 

@@ -4,7 +4,7 @@ import { loadScenario } from '#authoring';
 import { actionsOfScriptedRun, planOf } from '#model';
 import { narrateRun, type Frame, type NarratedRun } from '#presentation';
 import {
-  formatStepLabel,
+  stepNameAt,
   timelineStepsOf,
 } from '#components/simulation/player/timeline/timeline-step-labels.ts';
 
@@ -17,9 +17,9 @@ function runOf(scenario: string, ...actions: string[]): NarratedRun {
 const frameAt = (run: NarratedRun, seconds: number): Frame =>
   run.frameAt((run.firstActionAt ?? 0) + seconds * 1_000);
 
-function labelAt(run: NarratedRun, seconds: number): string | undefined {
+function labelAt(run: NarratedRun, seconds: number): string {
   const { at, service } = frameAt(run, seconds);
-  return formatStepLabel(timelineStepsOf(run, 'parts'), at, service).split(' · ')[1];
+  return stepNameAt(timelineStepsOf(run, 'parts'), at, service);
 }
 
 const captionOf = ({ timeline }: NarratedRun, headline: RegExp) =>

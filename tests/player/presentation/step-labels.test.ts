@@ -3,7 +3,7 @@ import { loadScenario, loadScenarioFile } from '#authoring';
 import { actionsOfScriptedRun, planOf } from '#model';
 import { narrateRun, outageBreakdownOf, type NarratedRun } from '#presentation';
 import {
-  formatStepLabel,
+  stepNameAt,
   TIMELINE_STEP_LABELS,
   timelineStepsOf,
 } from '#components/simulation/player/timeline/timeline-step-labels.ts';
@@ -89,7 +89,7 @@ test('the time to reassign mailboxes after an SCR activation is named and explai
   const steps = timelineStepsOf(run, 'parts');
   const at = steps[3]?.from ?? 0;
   expect(breakdownOf(run).at(-1)).toBe('240 s to reassign mailboxes');
-  expect(formatStepLabel(steps, at)).toBe('Step 4 of 5 · Reassigning mailboxes');
+  expect(stepNameAt(steps, at)).toBe('Reassigning mailboxes');
   expect(run.frameAt(at).narratedEvent?.why).toContain('an administrator has reassigned');
 });
 
@@ -103,15 +103,13 @@ test('the last step says that a replica is behind only until it has caught up', 
   const run = runOf('ag-three-replicas', ['0s restart SQL2']);
   const steps = timelineStepsOf(run, 'parts');
   const caughtUp = steps.at(-1)?.to ?? 0;
-  expect(formatStepLabel(steps, caughtUp - 1)).toMatch(/Replica not synchronised$/);
-  expect(formatStepLabel(steps, caughtUp)).toMatch(/Finished$/);
+  expect(stepNameAt(steps, caughtUp - 1)).toMatch(/Replica not synchronised$/);
+  expect(stepNameAt(steps, caughtUp)).toMatch(/Finished$/);
 });
 
 test('a replica that never catches up is still behind at the end of the run', () => {
   const run = runOf('ag-three-replicas', ['0s power-off SQL2']);
-  expect(formatStepLabel(timelineStepsOf(run, 'parts'), run.end)).toMatch(
-    /Replica not synchronised$/,
-  );
+  expect(stepNameAt(timelineStepsOf(run, 'parts'), run.end)).toMatch(/Replica not synchronised$/);
 });
 
 test('the quiet time before a second fault is not counted as detecting that fault', () => {
@@ -130,7 +128,7 @@ test('the time between two faults is called waiting only if the service is down'
   const labelAfter = (...faults: readonly string[]): string => {
     const run = runOf('dag', [...faults, '5m power-off MBX1']);
     const at = (run.firstActionAt ?? 0) + 240_000;
-    return formatStepLabel(timelineStepsOf(run, 'parts'), at, run.frameAt(at).service);
+    return stepNameAt(timelineStepsOf(run, 'parts'), at, run.frameAt(at).service);
   };
   expect(labelAfter('0s power-off MBX3')).toMatch(/Service online$/);
   expect(labelAfter('0s power-off MBX2', '0s power-off MBX3')).toMatch(/Waiting$/);

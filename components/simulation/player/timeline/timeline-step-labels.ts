@@ -9,6 +9,7 @@ import {
   type TimelineStep,
   type TimelineStepKind,
 } from '#presentation';
+import { stepsOf, type SimulationView } from '#stores';
 
 /** The labels of each failover step on the timeline and in the downtime breakdown. */
 export const TIMELINE_STEP_LABELS: Readonly<
@@ -73,16 +74,27 @@ export function timelineStepsOf(run: NarratedRun, detail: DetailLevel): readonly
   }));
 }
 
-/** Returns the number and name of the step at an instant, such as "Step 2 of 5 · Regroup". */
-export function formatStepLabel(
+/** Names the failover step at an instant, such as "Regroup". */
+export function stepNameAt(
   steps: readonly ShownStep[],
   at: Instant,
   service?: ServiceStatus,
 ): string {
-  const index = steps.findLastIndex(({ from }) => from <= at);
-  const step = steps[index];
+  const step = steps.findLast(({ from }) => from <= at);
   if (!step) return TIMELINE_STEP_LABELS.rest[0];
-  const isOver = at >= step.to && !step.isUnfinished;
-  const name = at >= step.detectedAt ? 'Fault detected' : stepName(step.key, service);
-  return `Step ${index + 1} of ${steps.length} · ${isOver ? 'Finished' : name}`;
+  if (at >= step.to && !step.isUnfinished) return 'Finished';
+  return at >= step.detectedAt ? 'Fault detected' : stepName(step.key, service);
+}
+
+/**
+ * Returns a label such as "Step 2 of 9 · Regroup". The number counts the presses of Next step, so
+ * an event that the button skips has none.
+ */
+export function stepLabelOf(view: SimulationView, detail: DetailLevel): string {
+  const { narratedRun, cursor, frame } = view;
+  const name = stepNameAt(timelineStepsOf(narratedRun, detail), cursor, frame.service);
+  const steps = stepsOf(view);
+  const index = steps.findLastIndex(({ at }) => at <= cursor);
+  const isStep = index >= 0 && steps[index]?.id === frame.narratedEvent?.id;
+  return isStep ? `Step ${index + 1} of ${steps.length} · ${name}` : name;
 }
