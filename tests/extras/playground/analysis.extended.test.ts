@@ -152,6 +152,16 @@ test('a result during patching states the planned interruption, which its run al
   expect(describeRow(cluster, row)).toContain(describeDuration(run.earlierDowntime));
 });
 
+test.each([
+  ['dag-2-2-third', 'link'],
+  ['dag-2-2-third', 'server MBX1'],
+  ['ag-2-1-third', 'server SQL1'],
+])('%s, %s: the explanation calls its time the downtime', (code, key) => {
+  const row = rowOf(code, key);
+  const downtime = describeDuration(row.runs[0].downtime);
+  expect(describeRow(clusterOf(code), row)).toContain(`${downtime} of downtime`);
+});
+
 test('an outage that starts when the witness fails is not attributed to patching', () => {
   const cluster = clusterOf('fci-SQL1,SQL2.novote-third;windows=2008');
   const row = analyse(cluster).rows.find(({ fault }) => fault === 'witness-server');

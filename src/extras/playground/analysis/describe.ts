@@ -1,5 +1,5 @@
 import { describeCount, describeList } from '#helpers';
-import { describeDuration } from '#model';
+import { describeDuration, type Milliseconds } from '#model';
 import { isLasting, type FailureResult } from '#widgets/failure-report.ts';
 import {
   MAIN_SITES,
@@ -27,12 +27,16 @@ const CAUSES: Readonly<Record<Exclude<OutageCause, 'unreachable' | 'client-acces
     'The cluster keeps quorum, but no remaining node can take over automatically.',
 };
 
+/** Names the time as downtime, because an outage can begin well after its fault. */
+const withDowntime = (downtime: Milliseconds): string =>
+  `with ${describeDuration(downtime)} of downtime`;
+
 /** Explains what happens to the service when only the second site has quorum. */
 function describeSecondSite({ outcome, cause, hasTakenOver, owners, downtime }: RunResult): string {
   if (cause === 'client-access')
-    return `The databases are activated in the second site after ${describeDuration(downtime)}, but the service stays down for users. The replay shows only the databases, so it reports the service as online.`;
+    return `The databases are activated in the second site, but the service stays down for users. The replay shows only the databases, so it reports the service as online ${withDowntime(downtime)}.`;
   if (outcome !== 'stays-down')
-    return `The second site takes over after ${describeDuration(downtime)}, and users are assumed to reach it without the link.`;
+    return `The second site takes over ${withDowntime(downtime)}, and users are assumed to reach it without the link.`;
   return hasTakenOver
     ? `${owners[1]} takes over in the second site, but users in the first site cannot reach it without the link, so the service stays down for them.`
     : 'No node in the second site can take over automatically, so the service stays down in both sites.';
@@ -59,12 +63,13 @@ function describeRun(run: RunResult, { fault, pickKeepingQuorum }: AnalysisRow):
   const duration = describeDuration(downtime);
   if (isCommitDelay)
     return `${after} stays online as the primary replica. Only commits are delayed: they wait ${duration} for a synchronous replica that no longer responds.`;
-  if (fault === 'disk') return `The database is activated on another server after ${duration}.`;
+  if (fault === 'disk')
+    return `The database is activated on another server, ${withDowntime(downtime)}.`;
   if (before === 'several' || after === 'several')
-    return `The affected databases are activated on other servers after ${duration}.`;
+    return `The affected databases are activated on other servers, ${withDowntime(downtime)}.`;
   return before === after
     ? `The service is unavailable for ${duration} and then resumes on ${after}.`
-    : `${after} takes over after ${duration}.`;
+    : `${after} takes over ${withDowntime(downtime)}.`;
 }
 
 /** Describes the repairs as an instruction, such as `start SQL2 or bring the witness back online`. */
@@ -126,7 +131,7 @@ function describeRecovery(recovery: ManualRecovery, procedure: ProcedureId): str
 function describeTie(worst: RunResult, best: RunResult, { fault }: AnalysisRow): string {
   const [worse, better] = [worst, best].map(({ outcome, downtime, isCommitDelay }) => {
     if (isCommitDelay) return `stays online, but commits wait for ${describeDuration(downtime)}`;
-    if (outcome === 'recovers') return `recovers after ${describeDuration(downtime)}`;
+    if (outcome === 'recovers') return `recovers ${withDowntime(downtime)}`;
     return outcome === 'stays-down' ? 'stays down' : 'stays online';
   });
   const secondSiteWins = (run: RunResult): string =>
