@@ -176,3 +176,12 @@ test.each([
   expect(witness?.statusText).toBe(word);
   expect(narrateRun(execution.run).timeline.captions[0]?.why).toMatch(why);
 });
+
+test.each([
+  ['dag-two-sites', 'MBX1', 5],
+  ['dag-two-sites', 'MBX3', 5],
+  ['two-sites', 'NODE1', 5],
+])('in %s, every vote counts again once %s has rejoined', (scenario, node, total) => {
+  const { quorum } = frameOf(scenario, 900, `0s power-off ${node}`, `1m power-on ${node}`);
+  expect(quorum?.tallies).toMatchObject([{ counted: total, total }]);
+});

@@ -65,7 +65,7 @@ function witnessVote(
   plan: Plan,
   world: World,
   members: readonly string[],
-  { alternateWitnessSite, witnessState }: Partition,
+  { alternateWitnessSite, witnessState, voters }: Partition,
 ): VoteView | null {
   const { quorum, scenario } = plan;
   if (alternateWitnessSite !== null) {
@@ -77,7 +77,13 @@ function witnessVote(
   const id = quorum.witness ?? '';
   const { isWorking, holder } = witnessType.stateIn(world, id);
   const works = isWorking && witnessState.value !== 'failed';
-  const isCounted = holder !== null && members.includes(holder);
+  // While every voting node is present, nothing contests the witness, so its vote needs no lock.
+  const isUncontested =
+    witnessState.value === 'there' &&
+    nodesAmong(world, voters.value).every(
+      (node) => members.includes(node.id) && node.service.value === 'running',
+    );
+  const isCounted = holder === null ? isUncontested : members.includes(holder);
   // Nodes whose configuration is out of date cannot claim a remote witness. If the cluster is
   // down, any node that has booted could try.
   const nodes = world.nodes.filter((node) =>
