@@ -174,7 +174,8 @@ export function finishMountingCopy(context: RunContext, copy: DatabaseCopy): voi
 
 export function dismountDatabaseCopy(context: RunContext, copy: DatabaseCopy): void {
   if (copy.state.value === 'passive') return;
-  const because = causeIdsOf(copy.disk, serverHostingCopy(context.world, copy).service);
+  const { service, system } = serverHostingCopy(context.world, copy);
+  const because = causeIdsOf(copy.disk, service, system.value === 'hung' ? system : []);
   const diskFault =
     copy.disk.value === 'full' ? 'The database disk is full.' : 'The database disk has failed.';
   const why =

@@ -1,5 +1,6 @@
 // Finds the actions and faults behind an event, from the causes that the model has recorded.
 import {
+  execute,
   isCausedByAction,
   representsSite,
   traitsOf,
@@ -28,6 +29,18 @@ export function actionsBehind(
     const event = events.find(({ subject }) => subject === action.part) ?? events[0];
     return event && chain.includes(event);
   });
+}
+
+/** True if an event would not have happened without an action. */
+export function isNeededFor(
+  { situation: { plan }, actions }: DiagnosisContext,
+  action: TimedAction,
+  { kind, subject }: SimulationEvent,
+): boolean {
+  const { occurrences } = execute({ plan, actions: actions.filter((other) => other !== action) });
+  return !occurrences.some(
+    (other) => other.at >= action.at && other.kind === kind && other.subject === subject,
+  );
 }
 
 /** Returns the present faults among the recorded causes of an event, the oldest first. */

@@ -17,7 +17,7 @@ import { isNeededStorage, isPassiveStorage } from '../../recovery/storage-roles.
 import { situationAt } from '../../recovery/trial.ts';
 import { statements, type Statement } from '../statement.ts';
 import { aftermathAt } from '../stop-time.ts';
-import { actionsBehind, failuresIn } from './cause.ts';
+import { actionsBehind, failuresIn, isNeededFor } from './cause.ts';
 import { isProcessFault, lastOf } from './events.ts';
 import {
   incidentActionsOf,
@@ -177,12 +177,43 @@ export function wasRestoredManually(run: NarratedRun): boolean {
   );
 }
 
-/** Returns the latest failures among an event's causes. Quorum is lost through all of them together. */
-function triggersOf(state: DiagnosisContext, event: SimulationEvent): readonly TimedAction[] {
-  const failures = actionsBehind(state, event).filter(({ action }) => traitsOf(action).cause);
-  const from = (event.kind === 'cluster-formed' ? incidentActionsOf(state)[0] : failures.at(-1))
-    ?.at;
-  return failures.filter(({ at }) => at >= (from ?? 0));
+const failuresBehind = (state: DiagnosisContext, event: SimulationEvent): readonly TimedAction[] =>
+  actionsBehind(state, event).filter(({ action }) => traitsOf(action).cause);
+
+const latestOf = (actions: readonly TimedAction[]): readonly TimedAction[] =>
+  actions.filter(({ at }) => at === actions.at(-1)?.at);
+
+/**
+ * Returns the failures that led to an automatic step. A regroup records every missing node as a
+ * cause, so a failure counts only if it interrupted the service or the step needed it.
+ */
+function triggersOf(
+  state: DiagnosisContext,
+  outage: readonly SimulationEvent[],
+  step: SimulationEvent,
+): readonly TimedAction[] {
+  const recorded = failuresBehind(state, step);
+  // Quorum is lost through all of them together.
+  if (step.kind === 'cluster-formed')
+    return recorded.filter(({ at }) => at >= (incidentActionsOf(state)[0]?.at ?? 0));
+  // Each database of a DAG fails over separately, and the step stands for all of them.
+  const isDag = step.kind === 'copy-mounted';
+  const direct = outage
+    .filter(({ kind }) => kind === 'service-lost' || kind === 'copy-dismounted')
+    .flatMap((event) => latestOf(failuresBehind(state, event)));
+  const relevant = latestOf(
+    recorded.filter(
+      (action) =>
+        direct.includes(action) ||
+        recorded.length === 1 ||
+        (action.at >= (direct[0]?.at ?? 0) && isNeededFor(state, action, step)),
+    ),
+  );
+  const triggers = [
+    ...(isDag ? direct : []),
+    ...(relevant.length > 0 ? relevant : latestOf(recorded)),
+  ];
+  return state.actions.filter((action) => triggers.includes(action));
 }
 
 /** Lists the failed storage that made an administrator switch to another copy or restore a backup. */
@@ -290,7 +321,7 @@ export function restorationOf(state: DiagnosisContext): Restoration {
   const isAutomatic =
     automatic && event && steps.every((step) => !isWorkaround(step) && step.at > event.at);
   const delay = delayIn(state, outage, end);
-  const named = isAutomatic ? triggersOf(state, event) : failures;
+  const named = isAutomatic ? triggersOf(state, outage, event) : failures;
   const causes = statements(
     failuresIn(state, named),
     isAutomatic && partitionBefore(state, outage, event),
