@@ -56,9 +56,8 @@ test.each([
   ['dag-late', ['0s purge-mailbox DB1'], undefined, 'lost', '1 mailbox'],
   ['dag', 'accept-the-loss', undefined, 'lost', '8 logs'],
   ['ag-three-replicas', 'freeze-25', undefined, 'none', 'None'],
-  // Real replication between sites is asynchronous, but the model's copies lack nothing.
-  ['dag-two-sites', 'power-before-line', '5m', 'none', 'None (assumed)'],
-  ['dag-two-sites', 'power-before-line', '30m', 'none', 'None (assumed)'],
+  ['dag-two-sites', ['0s power-off MBX1'], undefined, 'none', 'None'],
+  ['dag-two-sites', 'power-before-line', '30m', 'none', 'None'],
 ] as const)('%s, %s, after %s: the data is %s (%s)', (scenario, actions, after, state, amount) => {
   expect(costsOf(scenario, actions, after).data).toMatchObject({ state, amount });
 });

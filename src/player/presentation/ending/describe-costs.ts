@@ -22,6 +22,5 @@ export function describeCosts(
   if (data?.state === 'lost')
     return [outage, `Data lost: ${[data.amount, data.additionalLoss].filter(Boolean).join(' + ')}`];
   const isOver = state === 'restored' || state === 'repaired';
-  const noLoss = data?.state === 'none' ? data.amount.toLowerCase() : 'none';
-  return data && isOver ? [outage, `Data lost: ${noLoss}`] : [outage];
+  return data && isOver ? [outage, 'Data lost: none'] : [outage];
 }

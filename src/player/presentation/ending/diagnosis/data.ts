@@ -96,6 +96,21 @@ export function hasRestoredMailbox({ execution, situation, recent }: DiagnosisCo
   );
 }
 
+/** True if a DAG has just mounted a database in another site than the one that last served it. */
+export function hasChangedSite({ situation: { plan, events }, recent }: DiagnosisContext): boolean {
+  const siteOf = (node: string): number =>
+    plan.scenario.sites.findIndex(({ parts }) => parts.includes(node));
+  return recent.some((mount) => {
+    if (mount.kind !== 'copy-mounted') return false;
+    const { database, node } = mount.values;
+    const earlier = events.filter(
+      ({ id, values }) => id < mount.id && 'database' in values && values.database === database,
+    );
+    const dismount = lastOf(earlier, 'copy-dismounted');
+    return dismount !== undefined && siteOf(dismount.values.node) !== siteOf(node);
+  });
+}
+
 /** Counts the messages that the transport dumpster has just sent again. */
 export const redeliveredIn = ({ recent }: DiagnosisContext): number =>
   recent.reduce(

@@ -10,6 +10,7 @@ import { adviceOn } from './advice.ts';
 import { copyBenefitOf } from './copy-benefit.ts';
 import {
   deletionIn,
+  hasChangedSite,
   hasRestoredMailbox,
   lossAfterOutage,
   mailboxRecoveryOf,
@@ -39,7 +40,8 @@ function dataOf(present: DiagnosisContext, { state }: EndingVerdict): readonly S
   const isWorthStating = situation.plan.copies.length > 0 && !kept;
   return statements(
     kept,
-    lossAfterOutage(present) ?? (isWorthStating && { id: 'no-loss' }),
+    lossAfterOutage(present) ??
+      (hasChangedSite(present) ? { id: 'no-loss-assumed' } : isWorthStating && { id: 'no-loss' }),
     deletion?.id === 'mailbox-destroyed' && deletion,
     hasRestoredMailbox(present) && { id: 'mailbox-restored' },
   );
@@ -105,6 +107,7 @@ export function diagnoseOnline(present: DiagnosisContext): Diagnosis {
   const benefit = copyBenefitOf(present);
   const count = redeliveredIn(present);
   const next = rescueStepOf(situation) ?? repair?.step;
+  const findings = dataFindingsOf(present, verdict, next);
   return {
     state,
     waitsFor: null,
@@ -116,11 +119,12 @@ export function diagnoseOnline(present: DiagnosisContext): Diagnosis {
       ...other,
       isMinor: !loss,
     })),
-    ...dataFindingsOf(present, verdict, next),
+    ...findings,
     risks,
     ...benefit,
     background: statements(
       count > 0 && { id: 'mail-sent-again', count },
+      findings.data?.some(({ id }) => id === 'no-loss-assumed') && { id: 'assumed-instant-link' },
       ...(benefit.comparison ?? []),
       listsFaults && { id: 'each-fault', faults },
       ...adviceOn(situation, repair?.fault),

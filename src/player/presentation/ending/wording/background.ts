@@ -75,6 +75,8 @@ export const BACKGROUND_CLAUSES = {
     'the simulation assumes that a storage failure does not start a failover. Sources differ on this',
   'assumed-unused-logs':
     'the simulated restore does not use the logs that were already copied, and reseeding replaces them',
+  'assumed-instant-link':
+    'the simulation assumes that every change crosses the link between the sites at once. Real replication is asynchronous',
   'assumed-no-data':
     'the simulation does not model this service’s data, so its times include no restore',
 } satisfies Clauses;
