@@ -19,6 +19,7 @@ import {
   explainInCaption,
   isDagResourceEvent,
 } from '../narration/caption-details.ts';
+import { failedSiteOf } from '../phrases/site-names.ts';
 import { describeActionEvents } from '../narration/reader-actions.ts';
 import { eventMessageWithoutEventIds, logLevelOf } from '../narration/event-messages.ts';
 import type { TimelineStep } from './timeline-steps.ts';
@@ -78,8 +79,13 @@ export function narrateWithSimultaneousActions(
     (event) => event.at === mainEvent.at && isCausedByAction(event),
   );
   const { plan } = execution.run;
+  // The failure of a site also cuts its link, but the servers are what explains it.
+  const powerCut =
+    failedSiteOf(plan, actionEvents) &&
+    actionEvents.find(({ kind }) => kind === 'node-powered-off');
   return {
-    ...narratedEvent,
+    ...(powerCut ? narrateEvent(execution, powerCut) : narratedEvent),
+    id: mainEvent.id,
     text: describeActionEvents(plan, actionEvents),
     names: actionEvents.flatMap((event) => namesOfEvent(plan, event)),
   };
