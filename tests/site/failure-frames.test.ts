@@ -8,7 +8,7 @@ import {
   frameContentOf,
   playableStateOf,
 } from '#components/annotation/failure-frames/frame-content.ts';
-import { planOf } from '#model';
+import { MINUTE, planOf } from '#model';
 import { endingAt } from '#presentation';
 import { tableOf } from '../authoring/support/table.ts';
 import { marker, parseWithMarkers } from './support/markers.ts';
@@ -158,3 +158,27 @@ test.each([
     expect(endingAt(shown.run, shown.at)).toMatchObject({ state: 'down', headline: result });
   },
 );
+
+test('the steps of one run get a frame of the outage, at the moment that the stage shows', () => {
+  const name = 'scc-two-nodes';
+  const ownPlan = planOf(loadReferencedScenario({ scenario: name }));
+  const actions = ['0s cut private', '12m fail array', '25m power-off NODE2'];
+  const script = { ...ownPlan.scenario.tries[0], id: 'steps', do: actions };
+  const stepPlan = planOf({ ...ownPlan.scenario, tries: [script] });
+  const steps = [
+    { at: 1, until: 12 },
+    { from: 12, at: 20, until: 25 },
+    { from: 25, at: 26 },
+  ].map(({ from, at, until }) => ({
+    kind: 'action' as const,
+    figure: 'first',
+    state: { actions, at: ownPlan.scenario.start + at * MINUTE },
+    play: { script: 'steps', from: from && from * MINUTE, until: until && until * MINUTE },
+  }));
+  const text = steps.map((cue) => `${HEADING}<p><a ${marker(cue)}>Fail</a></p>`).join('');
+  const { article } = addFrames(scene('first', text), stepPlan);
+  const tones = article.querySelectorAll('.static-status').map((band) => band.attrs['data-tone']);
+  expect(tones).toEqual(['online', 'failed']);
+  for (const cue of steps)
+    expect(playableStateOf(cue, stepPlan)).toMatchObject({ at: cue.state.at, stop: cue.state.at });
+});

@@ -9,7 +9,7 @@ import { layersAt, markersIn, selectsState, type Marker } from '../markers.ts';
 import type { PlacedMarker } from '../place-cues.ts';
 import { buildUpStillOf, needsBuildUpStill } from './build-up.ts';
 import { FailureFrame } from './FailureFrame.tsx';
-import { frameContentOf, playableStateOf, type PlayableState } from './frame-content.ts';
+import { frameContentOf, hasOutage, playableStateOf, type PlayableState } from './frame-content.ts';
 import { placeFrames, playersReplacedBy } from './placement.ts';
 
 /** Returns the layers that a marker's player withholds while the reader is at the marker. */
@@ -83,7 +83,10 @@ export function addFailureFrames(
   };
   const hardwareOf = (id: string): string => Object.keys(plans.get(id)?.parts ?? {}).join();
   moveDiagramsOutOfParagraphs(article);
-  const frames = placeFrames(article, markers, (marker) => stateOf(marker) !== undefined);
+  const frames = placeFrames(article, markers, (marker) => {
+    const state = stateOf(marker);
+    return state && { hasOutage: hasOutage(state) };
+  });
   withholdLayersOfSteps(article, markers);
   for (const player of playersReplacedBy(frames, article, hardwareOf))
     player.setAttribute('data-replaced', '');

@@ -54,13 +54,19 @@ export function playableStateOf({ state, play }: TagCue, plan: Plan): PlayableSt
     )?.id;
   if (!firstAction || (!script && actions.length > 1)) return undefined;
   const run = runTimedActions(plan, actions);
-  const stop = Math.min(
-    stopTimesOf(run)[0] ?? run.end,
-    startOfRun(run) + (play?.until ?? Infinity),
-  );
+  const until = startOfRun(run) + (play?.until ?? Infinity);
+  // One step of a longer run stops where the stage shows it, and not just before the next step.
+  const isStep = (play?.from ?? play?.until) !== undefined;
+  const hasResult = isStep && endingAt(run, at).state !== 'unfinished';
+  const end = stopTimesOf(run).find((time) => !isStep || time >= at) ?? run.end;
+  const stop = Math.min(hasResult ? at : end, until);
   // The picture must not be ahead of the result below it.
   return { run, at: Math.min(at, stop), stop, firstAction, play: { ...play, script } };
 }
+
+/** True if the service has been interrupted by the time that a state's playback stops. */
+export const hasOutage = ({ run, stop }: PlayableState): boolean =>
+  findOutages(run.timeline.service).some(({ from }) => from <= stop);
 
 /** The costs already say that the service is online, so the caption says why. */
 const captionOf = ({ state, headline, cause }: Ending): string =>
