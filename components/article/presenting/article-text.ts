@@ -39,7 +39,7 @@ function textOf(element: Element | null | undefined): string {
   return copy?.textContent.replaceAll(/\s+/g, ' ').trim() ?? '';
 }
 
-export const elementOf = ({ kind, source }: Step): Element | undefined =>
+const elementOf = ({ kind, source }: Step): Element | undefined =>
   kind === 'summary' ? (summaryHeading() ?? undefined) : placedCues().get(source)?.element;
 
 export function readSteps(): Step[] {
