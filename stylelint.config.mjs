@@ -1,6 +1,7 @@
 // The conventions that these rules enforce are in the Styles section of docs/code/architecture.md.
 import stylelint from 'stylelint';
 import { cascadeLayers } from '#styles/cascade-layers.ts';
+import { KNOWN_SIZE, knownSize } from './tools/diagram-sizes.ts';
 import { HAS_NEEDS_CLASS, hasNeedsClass } from './tools/has-selector-rule.ts';
 
 const REQUIRE_LAYER = 'project/require-layer';
@@ -33,7 +34,8 @@ const COMMON_SIBLING = /(?:^&?|(?:^|[\s>(])(?:[a-z]\w*|\*))\s*[+~]\s*(?:div|span
 /** @type {import('stylelint').Config} */
 export default {
   extends: 'stylelint-config-recommended',
-  plugins: [stylelint.createPlugin(REQUIRE_LAYER, requireLayer), hasNeedsClass],
+  plugins: [stylelint.createPlugin(REQUIRE_LAYER, requireLayer), hasNeedsClass, knownSize],
+  overrides: [{ files: ['components/shared/diagram/**/*.css'], rules: { [KNOWN_SIZE]: true } }],
   reportDescriptionlessDisables: true,
   reportNeedlessDisables: true,
   rules: {

@@ -3,8 +3,8 @@ import stylelint from 'stylelint';
 import { expect, test } from 'vitest';
 import { namedBreakpoints } from '#styles/named-breakpoints.ts';
 
-async function brokenRules(code: string): Promise<string[]> {
-  const { results } = await stylelint.lint({ code, codeFilename: 'components/example.css' });
+async function brokenRules(code: string, folder = 'components'): Promise<string[]> {
+  const { results } = await stylelint.lint({ code, codeFilename: `${folder}/example.css` });
   return results.flatMap(({ warnings }) => warnings.map(({ rule }) => rule));
 }
 
@@ -38,6 +38,14 @@ test.each(['.a { top: 0 }', '@layer other { .a { top: 0 } }'])(
     expect(await brokenRules(code)).toEqual(['project/require-layer']);
   },
 );
+
+test.each([
+  ['7.5rem', []],
+  ['7.25rem', ['project/known-size']],
+])('in a diagram, a container query for %s breaks the rules %j', async (size, rules) => {
+  const code = `@layer components { @container slot (width < ${size}) { .a { top: 0 } } }`;
+  expect(await brokenRules(code, 'components/shared/diagram')).toEqual(rules);
+});
 
 test('Stylelint accepts tokens, named breakpoints and siblings with a class', async () => {
   const rule =
