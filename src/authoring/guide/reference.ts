@@ -137,10 +137,9 @@ export const LAYER_DESCRIPTIONS: Readonly<Record<DiagramLayer, string>> = {
   session: 'An availability group’s session timeout.',
   lease: 'An availability group’s lease timeout.',
   'health-check': 'An availability group’s health check timeout.',
-  votes: 'The votes and their tally, in a cluster with sites, replicas or DAG copies.',
+  votes: 'The votes and their tally, in a cluster with a witness, sites, replicas or DAG copies.',
   preference: 'The activation preference of a DAG’s passive copies.',
-  storage:
-    'The disk array and storage paths of a cluster in two sites. If <Simulation> hides them, a phone can pin two nodes, or four with short names.',
+  storage: 'The disk array and storage paths of a cluster in two sites.',
   networks: 'The private network, and the public network’s label.',
   resources: 'The resources in a cluster node. Without them, the node has one box for its service.',
 };

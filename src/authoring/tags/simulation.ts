@@ -1,6 +1,7 @@
 import { DETAIL_LEVELS } from '#presentation';
 import type { TagDefinition } from './definition.ts';
 import { LAYERS_HELP } from './help.ts';
+import { pinningWarnings } from './runs/attention.ts';
 import { unknownRunProblems } from './runs/time-checks.ts';
 
 export const Simulation = {
@@ -29,12 +30,15 @@ export const Simulation = {
   notes: [
     'If you change the scenario of a published simulation, keep its "id", or set "id" to the old scenario’s name if it had none. Its anchor then stays the same, and links to runs of the old scenario open on that scenario’s embedded page.',
     'If the scenario’s file name is not ASCII, set "id".',
-    'A phone does not pin a large diagram, such as one with two rows of servers. The text gets static diagrams instead.',
+    'A phone pins a cluster of up to four servers. With more, the text gets static diagrams instead.',
     'Print leaves out each sentence of the caption that begins with "Choose", "Click", "Drag", "Press", "Select" or "Tap".',
   ],
   synonyms: ['cluster', 'scenario'],
   givesThumbnail: true,
-  check: ({ attributes: { scenario, run } }, { scenarios }) =>
-    unknownRunProblems(scenarios.plans.get(scenario?.value ?? '') ?? null, run),
+  check(tag, { scenarios, tags }) {
+    const { scenario, run } = tag.attributes;
+    const plan = scenarios.plans.get(scenario?.value ?? '') ?? null;
+    return [...unknownRunProblems(plan, run), ...pinningWarnings(tag, tags, plan)];
+  },
   example: '<Simulation scenario="scc-two-nodes" caption="Two nodes, one disk array." />',
 } as const satisfies TagDefinition;
