@@ -52,13 +52,13 @@ for (const [cluster, tags] of [
       return heights;
     };
     const heightsAtRest = await measureHeights();
-    await player.plug.press('Enter');
+    await player.root.locator('[data-start]').first().press('Enter');
     await player.slider.press('End');
     expect(await measureHeights()).toEqual(heightsAtRest);
     expect([...new Set(problems)]).toEqual([]);
   });
 
-test('Three nodes with long names show their resources if they fit in one row @desktop', async ({
+test('Three nodes with long names show their resources, unless their area is low @desktop', async ({
   page,
 }) => {
   await page.goto('playground/#cluster=fci-LON+PRD+SQLND01,LON+PRD+SQLND02,LON+PRD+SQLND03-disk');
@@ -66,7 +66,9 @@ test('Three nodes with long names show their resources if they fit in one row @d
   const owner = player.diagram.locator('[data-server="LON-PRD-SQLND01"]');
   await expect(owner.locator('.node-contents .resource-bar').first()).toBeVisible();
   await expect(owner.locator('.group-summary')).toBeHidden();
-  await page.setViewportSize({ width: 390, height: 900 });
+  await player.root.locator('.diagram-area').evaluate((area) => {
+    area.style.cssText = 'position: fixed; container: diagram / size; width: 424px; height: 300px';
+  });
   await expect(owner.locator('.group-summary')).toBeVisible();
   await expect(owner.locator('.node-contents')).toBeHidden();
 });

@@ -7,7 +7,7 @@ import { expect, test } from '../../support/test.ts';
 import { PINNED_PHONE, SMALL_PHONE } from '../../support/windows.ts';
 
 test('The server that took over is in view at the ending @phone', async ({ page }) => {
-  await page.setViewportSize(PINNED_PHONE);
+  await page.setViewportSize({ ...PINNED_PHONE, height: 520 });
   const player = await openPlayground(page, 'playground/#cluster=fci-4-4-third');
   await page.locator('[data-fault=site]').getByRole('link').first().press('Enter');
   await player.button(/^Skip to/).press('Enter');
