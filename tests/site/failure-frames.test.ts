@@ -163,8 +163,8 @@ test('the steps of one run get a frame of the outage, at the moment that the sta
   const name = 'scc-two-nodes';
   const ownPlan = planOf(loadReferencedScenario({ scenario: name }));
   const actions = ['0s cut private', '12m fail array', '25m power-off NODE2'];
-  const script = { ...ownPlan.scenario.tries[0], id: 'steps', do: actions };
-  const stepPlan = planOf({ ...ownPlan.scenario, tries: [script] });
+  const tries = ownPlan.scenario.tries.map((script) => ({ ...script, id: 'steps', do: actions }));
+  const stepPlan = planOf({ ...ownPlan.scenario, tries: tries.slice(0, 1) });
   const steps = [
     { at: 1, until: 12 },
     { from: 12, at: 20, until: 25 },
