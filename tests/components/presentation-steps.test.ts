@@ -46,6 +46,11 @@ describe('the choice of steps', () => {
     expect(namesOf(stepsOf(cues))).toEqual(['state 0', 'action 1', 'state 2']);
   });
 
+  test('leaves out a reading of the run that a button has just played', () => {
+    const cues = cuesOf({ state: OUTAGE, kind: 'action' }, { state: RECOVERY, kind: 'reading' });
+    expect(namesOf(stepsOf(cues))).toEqual(['action 0']);
+  });
+
   test('shows an initial state only before a button, or for a figure without cues', () => {
     const cues = cuesOf(
       { kind: 'section' },

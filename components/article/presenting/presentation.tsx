@@ -8,6 +8,7 @@ import { sceneShowing } from '../scenes.ts';
 import { INITIAL_ARTICLE_STATE } from '../stage/stage-rules.ts';
 import { currentPosition, readSteps, scrollToStep, textOfStep } from './article-text.ts';
 import {
+  answerFigure,
   closePanels,
   finishStep,
   hasLeftStory,
@@ -16,7 +17,7 @@ import {
   showStep,
 } from './show-step.ts';
 import { Slide } from './Slide.tsx';
-import { stepsFrom, type Step } from './steps.ts';
+import { playsRun, stepsFrom, type Step } from './steps.ts';
 import styles from './presentation.css?inline';
 
 type Direction = 1 | -1;
@@ -44,6 +45,8 @@ function createDeck(root: HTMLElement, exit: () => void): Deck {
   const all = readSteps();
   let position = currentPosition(all);
   const steps = stepsFrom(all, position);
+  /** The last step whose figure has asked and answered a question of its own. */
+  let answered: Step | undefined;
   const current = (): Step => steps[position] as Step;
   const show = (guess?: number): void => {
     showStep(current());
@@ -72,8 +75,15 @@ function createDeck(root: HTMLElement, exit: () => void): Deck {
     if (distance < 1) finishStep(current());
   };
   const move = (direction: Direction): void => {
-    if (hasLeftStory(current())) goBy(0);
-    else if (direction < 0 || !finishStep(current())) goBy(direction);
+    const step = current();
+    if (direction > 0 && answerFigure()) {
+      answered = step;
+      return;
+    }
+    // A run or a question has had its turn, whereas a state has to be put back.
+    const hasHadTurn = playsRun(step) || step === answered || step.cue.kind === 'section';
+    if (hasLeftStory(step)) goBy(hasHadTurn ? direction : 0);
+    else if (direction < 0 || !finishStep(step)) goBy(direction);
   };
   return { current, show, move };
 }

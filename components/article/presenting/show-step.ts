@@ -31,6 +31,13 @@ export function hasLeftStory({ cue }: Step): boolean {
   return control.by === 'action' && control.cue !== cue;
 }
 
+/** Plays the evidence for a question that the figure itself is asking. Returns false if there is none. */
+export function answerFigure(): boolean {
+  const reveal = document.querySelector<HTMLElement>('[data-presented] > figure [data-reveal]');
+  reveal?.click();
+  return reveal !== null;
+}
+
 /** Goes to the end of a step's run. Returns false if there is nothing left to play. */
 export const finishStep = (step: Step): boolean =>
   playsRun(step) && (figures.get(step.cue.figure)?.finish?.() ?? false);
@@ -45,7 +52,7 @@ export function showStep(step: Step): void {
   const button = placedCues().get(cue.index)?.element;
   if (!playsRun(step) || !figure || !button) return $article.set(state);
   $article.set(withHeldCue(state, cue, 'action'));
-  // The run must not continue from the previous step's, or keep a changed parameter.
-  figure.show(null, 'cut');
+  // A run must not continue from the previous step's. A widget replays a state that it already shows.
+  figure.show(typeof cue.state === 'string' ? cue.state : null, 'cut');
   figure.act(button);
 }

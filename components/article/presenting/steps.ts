@@ -43,7 +43,15 @@ function pictureOf({ figure, state, headline, focus, names, revealed, withdrawn 
   return JSON.stringify([figure, state, headline, focus ?? names, revealed, withdrawn]);
 }
 
+const actionsOf = ({ state }: Cue): string | undefined =>
+  typeof state === 'string' ? state : state?.actions.join();
+
 function changesPicture({ kind, cue }: Step, previous: Step | undefined): boolean {
+  const isSameRun =
+    previous?.cue.figure === cue.figure && actionsOf(previous.cue) === actionsOf(cue);
+  // A reading only measures the run that has just played.
+  if (cue.kind === 'reading' && !cue.headline && previous?.kind === 'action' && isSameRun)
+    return false;
   // A simulation's button plays its run from the start, whereas a widget's selects a state.
   const isStill = kind === 'state' || (kind === 'action' && typeof cue.state === 'string');
   return !isStill || !previous || pictureOf(cue) !== pictureOf(previous.cue);

@@ -4,7 +4,8 @@ import { announceRunStart } from '../../article/index.ts';
 interface PredictionQuestionProps<Answer extends string> {
   readonly question: string;
   readonly answers: Readonly<Partial<Record<Answer, string>>>;
-  readonly onAnswer: (answer: Answer) => void;
+  /** Plays the evidence. A presentation can ask for it without an answer. */
+  readonly onAnswer: (answer?: Answer) => void;
 }
 
 /** Asks the reader to predict the result, with a button for each answer. */
@@ -32,6 +33,9 @@ export function PredictionQuestion<Answer extends string>(
           </button>
         ))}
       </div>
+      <button type="button" hidden data-reveal onClick={() => onAnswer()}>
+        Show the answer
+      </button>
     </div>
   );
 }

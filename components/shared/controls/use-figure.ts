@@ -12,6 +12,7 @@ import {
 } from '../../article/index.ts';
 import { inputAt } from './figure-input.ts';
 import type { PlaybackCommands } from './PlaybackRow.tsx';
+import { finishProgress } from './use-progress.ts';
 
 interface WidgetFigure extends Pick<Figure, 'save' | 'finish'> {
   /** Receives the state of the `StateLink` that the reader has scrolled to. */
@@ -36,7 +37,12 @@ function connectWidget(
 ): () => void {
   let shown: string | null = null;
   let replay = 0;
-  const cancelReplay = (): void => window.clearTimeout(replay);
+  /** Ends the pause at the start of a replay. */
+  let resume: (() => void) | undefined;
+  const cancelReplay = (): void => {
+    window.clearTimeout(replay);
+    resume = undefined;
+  };
   const show: Figure['show'] = (state, transition) => {
     cancelReplay();
     shown = state as string | null;
@@ -46,11 +52,16 @@ function connectWidget(
     show,
     inputAt: (...input) => (widget().isLedByText ? undefined : inputAt(...input)),
     save: () => widget().save?.(),
-    finish: () => widget().finish?.() ?? false,
+    finish() {
+      const wasPaused = resume !== undefined;
+      resume?.();
+      return (widget().finish?.() ?? finishProgress()) || wasPaused;
+    },
     act(button) {
       const state = button.dataset['do'] ?? '';
       const { act, rewind } = widget();
       const select = (): void => {
+        cancelReplay();
         onSelect(state);
         if (act) act(state);
         else show(state, 'cut');
@@ -59,6 +70,7 @@ function connectWidget(
       cancelReplay();
       if (rewind) rewind(state);
       else widget().show(stateBefore(button) as string | null, 'cut');
+      resume = select;
       replay = window.setTimeout(select, REPLAY_MS);
     },
   });

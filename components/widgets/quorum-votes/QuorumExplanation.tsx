@@ -32,7 +32,7 @@ interface QuorumExplanationProps {
   /** True if a healthy cluster shows the prediction question. */
   readonly allowsPrediction: boolean;
   readonly guess: QuorumPrediction | undefined;
-  readonly onGuess: (guess: QuorumPrediction) => void;
+  readonly onGuess: (guess?: QuorumPrediction) => void;
   readonly act: (action: QuorumAction) => void;
   readonly scenarioUrls: Readonly<Record<string, string | undefined>>;
 }

@@ -23,7 +23,7 @@ const STEP_MS = 1_500;
 /** Flags of the run on display. Any change to the run clears them. */
 interface RunFlags {
   /** The reader's answer to the prediction question. */
-  readonly guess?: QuorumPrediction;
+  readonly guess?: QuorumPrediction | undefined;
   readonly hasStepped?: boolean;
   readonly isPlaying?: boolean;
   readonly isPaused?: boolean;

@@ -123,3 +123,18 @@ test('only an article with a stage on screen can be presented @desktop', async (
   await page.goto(fixture('long-text'));
   await expect(control).toHaveCount(0);
 });
+
+test('a press answers the question that a figure asks, and the next one goes on @desktop', async ({
+  page,
+}) => {
+  await page.goto(fixture('presented-votes'));
+  await page.locator('.present').click();
+  await expect(page.locator('[data-presented] astro-island[ssr]')).toHaveCount(0);
+  const guesses = page.locator('[data-presented] .guess');
+  await expect(guesses.first()).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(guesses).toHaveCount(0);
+  await expect(page.locator('.slide-position')).toHaveText('1 / 2');
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.slide-position')).toHaveText('2 / 2');
+});
