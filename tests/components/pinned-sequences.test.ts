@@ -11,6 +11,7 @@ const BLOCKS: Record<string, string> = {
   marker: `<span ${marker({ figure: 'own', state: '{}' })}></span>`,
   still: '<figure class="failure-frame"></figure>',
   table: '<div class="table"></div>',
+  code: '<div class="code"></div>',
   procedure: '<ol><li><div class="code"></div></li></ol>',
 };
 
@@ -36,6 +37,7 @@ test.each([
   ['includes the still that the picture replaces', '| cue still text', [0, 1]],
   ['includes the block that a lone marker describes', '| marker text text', [0, 1]],
   ['leaves out a table at either end', '| table cue table', [1]],
+  ['continues past a command', '| cue code cue', [0, 1, 2]],
   ['ends before a procedure', '| cue text procedure cue', [0]],
   ['ignores a cue for a figure that is not pinned', '| cue unknown', [0]],
   ['does not exist without a cue', 'text | text', []],

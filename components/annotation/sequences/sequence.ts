@@ -23,7 +23,7 @@ function figurePositionIn(scene: HTMLElement, blocks: readonly HTMLElement[]): n
 
 /**
  * A sequence starts at the figure or at an earlier cue, and ends with the last cue before any
- * procedure. Returns null if no text drives the scene's figure.
+ * procedure, which is a list with code. Returns null if no text drives the scene's figure.
  * @param pinnableIds the figures that can appear above this text
  */
 export function findSequence(
@@ -47,7 +47,7 @@ export function findSequence(
   const hasTableFirst = blocks.slice(position, firstCue).some((block) => block.matches('.table'));
   const start = hasTableFirst ? firstCue : Math.min(position, firstCue);
   const procedure = blocks.findIndex(
-    (block, index) => index >= start && (block.matches('.code') || block.querySelector('.code')),
+    (block, index) => index >= start && block.querySelector('.code'),
   );
   const lastCue = cuedIds
     .slice(0, procedure === -1 ? undefined : procedure)
