@@ -26,14 +26,12 @@ import { frameOf, runOf } from './support/diagram-frames.ts';
 
 const ancestorsOf = ({ parent }: Node): Node[] => (parent ? [parent, ...ancestorsOf(parent)] : []);
 
-/** The selectors of the elements that a withheld layer hides at every size. */
+/** The selectors of the elements that a withheld layer hides at any size. */
 const HIDING = globSync('components/shared/diagram/**/*.css').flatMap((path) => {
   const selectors: string[] = [];
   postcss.parse(readFileSync(path, 'utf8')).walkDecls((declaration) => {
-    const ancestors = ancestorsOf(declaration);
-    const rule = ancestors.find(({ type }) => type === 'rule') as Rule;
-    const isSized = ancestors.some((node) => 'name' in node && node.name === 'container');
-    if (!isSized && ['display: none', 'opacity: 0'].includes(String(declaration)))
+    const rule = ancestorsOf(declaration).find(({ type }) => type === 'rule') as Rule;
+    if (['display: none', 'opacity: 0'].includes(String(declaration)))
       selectors.push(...resolvedSelectorsOf(rule).nodes.map(String));
   });
   return selectors

@@ -123,7 +123,7 @@ test.each([
   ['scc-two-nodes', 'network name', ['name']],
   ['scc-two-nodes', 'NODE1.public', []],
   ['ccr', 'vote', ['cluster', 'votes']],
-  ['ccr', 'witness', ['cluster']],
+  ['ccr', 'witness', ['cluster', 'votes']],
   ['lcr', 'replication service', ['shipping']],
   ['lcr', 'information store', ['logs']],
   ['ag-three-replicas', 'vote', ['votes']],
