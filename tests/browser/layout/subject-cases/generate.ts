@@ -153,8 +153,16 @@ function momentsOf(shape: Shape): Moment[] {
     hasWitness && { do: ['0s fail share'], focus: 'witness' },
     shape.sites && { do: ['0s cut link'], focus: 'vote' },
     shape.design === 'dag' && { do: [`0s power-off ${last}`], focus: 'DB1' },
+    shape.design === 'dag' && { do: ['0s fail DB2.MBX2'], focus: 'DB1', labels: ['^DB2$'] },
     shape.design === 'dag' && shape.sites && { do: ['0s cut link'], focus: 'members' },
     shape.design === 'ag' && { do: ['0s power-off SQL2'], at: '5s', focus: 'session timeout' },
+    shape.design === 'ag' &&
+      device &&
+      nodes.length <= 4 && {
+        do: [`0s cut ${device}`],
+        focus: 'commit path, SQL1',
+        labels: ['^reply$'],
+      },
     shape.design === 'ag' && { do: [`0s hang ${first}`], at: '5s', focus: 'lease' },
   ];
   return moments.filter((moment) => typeof moment === 'object');
