@@ -77,6 +77,13 @@ const EIGHT_NODES: SubjectCase = {
   moments: [{ do: ['0s fail feed-2'], focus: 'sw-4', labels: ['switch 4$'] }],
 };
 
+const THREE_NODES: SubjectCase = {
+  ...generate({ design: 'scc', nodes: 3, feeds: 2, switches: 2, hasLongNames: true }),
+  moments: [
+    { do: ['0s cut switch-2'], focus: 'NODE1', labels: ['^Shared (disk )?array', 'PDU 1$'] },
+  ],
+};
+
 const TWO_UPSES: SubjectCase = {
   id: 'two-upses',
   nodeCount: 3,
@@ -107,5 +114,6 @@ export const SITE_CASES: readonly SubjectCase[] = [
   ...SHAPES.map(generate),
   FOUR_REPLICAS,
   EIGHT_NODES,
+  THREE_NODES,
   TWO_UPSES,
 ];
