@@ -26,6 +26,7 @@ import {
   startPlannedGroupMove,
 } from '../cluster/groups/admin-requests.ts';
 import { isServiceResponsive } from '../cluster/membership/members.ts';
+import { canReachSite } from '../hardware/reachability.ts';
 import { getResourceState } from '../cluster/partition.ts';
 import type { ClusterResource } from '../cluster/state.ts';
 import {
@@ -249,7 +250,7 @@ export function performManualFailover(replica: Replica): Refusal | null {
   const { world } = context;
   const node = server.id;
   if (!isServiceResponsive(server)) return notAMemberRefusal(server);
-  const { group, state } = availabilityGroupInReplicaPartition(replica);
+  const { group, state, owner } = availabilityGroupInReplicaPartition(replica);
   if (state.needsForcedFailover) return FORCED_FAILOVER_REQUIRED_REFUSAL;
   const primary = getPrimaryReplica(replica).node.id;
   if (sql.commits === 'synchronous' && !isSynchronousPair(replica))
@@ -263,6 +264,11 @@ export function performManualFailover(replica: Replica): Refusal | null {
       sql.commits === 'asynchronous'
         ? `${node} uses asynchronous commit, so it can become the primary replica only through a forced failover. For a planned failover, choose a synchronous replica.`
         : `${node} is not synchronised, so a failover could lose committed transactions. Wait until it has caught up, or choose another replica.`,
+    );
+  if (!canReachSite(context.plan, world, server, context.plan.siteOf[owner.index]).holds)
+    return createRefusal(
+      'owner-unreachable',
+      `${node} cannot reach ${owner.id}, which owns the availability group. Reconnect the sites first.`,
     );
   const { properties } = world;
   updatePossibleOwners(replica, sql.isSynchronized.cause, sql.id);

@@ -93,3 +93,16 @@ test('the session timeout is drawn on the connection of the replica that froze',
     run.frameAt(when).replicas?.timeouts.find(({ id }) => id === 'session')?.partner;
   expect(['5s', '15s', '65s'].map(partnerAt)).toEqual(['SQL3', 'SQL3', 'SQL2']);
 });
+
+// A replica acts only on what it knows, so the primary's state cannot decide the refusal.
+test.each([[[]], [['1ms power-off SQL1']]])(
+  'a planned failover across a cut link is refused, whatever has happened beyond it: %j',
+  (lines) => {
+    const { execution } = runTimedActions(planOf(loadTestScenario('two-replicas-in-each-site')), [
+      '0s cut link',
+      ...lines,
+      '2ms fail-over SQL3.sql',
+    ]);
+    expect(execution.refusals.map(({ reason }) => reason.code)).toEqual(['owner-unreachable']);
+  },
+);
