@@ -45,7 +45,7 @@ groups:
 try:
   - id: passive-server-shuts-down
     label: Disconnect the witness for 5 minutes, then shut down NODE2
-    ending: The witness was still failed, so NODE2’s shutdown interrupted mail.
+    ending: The witness was still failed, so mail stopped.
     do: [0s fail share, 5m repair share, 15m shut-down NODE2]
     expect:
       - { at: 14m, service: online, owner: NODE1 }
