@@ -89,7 +89,6 @@ test.describe('On a phone', () => {
     for (const [selector, limit] of [
       ['[data-pinned] h2:not([data-below-figure])', 100],
       [':is(h2, h3)[data-below-figure]', PINNED_PHONE.height - 200],
-      ['.scene:not([data-pinned]) > .scene-figure > figure', 100],
       ['.footnotes li', 100],
       ['.waterfall li:nth-child(4) sup a', PINNED_PHONE.height - 200],
     ] as const) {
@@ -107,6 +106,10 @@ test.describe('On a phone', () => {
     await expect(page.locator('#takeover')).toBeInViewport({ ratio: 1 });
     await page.goto(`${ARTICLE}#scc-storage-story`);
     await expectUncovered(page.locator('.static-run:has(:target)'));
+    await page.goto(`${fixture('tall-figures')}#dag-two-sites`);
+    const unpinned = page.locator('.scene:not([data-pinned]) figure:target');
+    await expectUncovered(unpinned);
+    await expect.poll(() => topOf(unpinned)).toBeLessThan(100);
   });
 
   test('a share link opens its run, and leads back to its figure @phone', async ({ page }) => {

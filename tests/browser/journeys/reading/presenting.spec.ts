@@ -45,7 +45,7 @@ test('a teacher presents an article from start to end by keyboard @desktop', asy
   });
 
   await test.step('the press after a failure of the teacher’s own returns to the story', async () => {
-    await player.mainButton.press('Enter');
+    await player.diagram.locator('[data-press]').visible().first().press('Enter');
     await player.expectState({ playing: true });
     await press('PageDown', 3);
     await player.expectState({ playing: false, owner: 'NODE1' });
@@ -72,8 +72,13 @@ test('a teacher presents an article from start to end by keyboard @desktop', asy
     await expect(slider).toHaveValue(value);
   });
 
-  await test.step('the summary is the last step', async () => {
+  await test.step('a widget’s button plays too, and a press finishes it', async () => {
     await press('PageDown', 6);
+    await press('PageDown', 6);
+    await expect(slider).toHaveValue('10');
+  });
+
+  await test.step('the summary is the last step', async () => {
     await press('PageDown', 7);
     await press('PageDown', 7);
     await expect(page.getByRole('listitem')).toHaveCount(2);

@@ -15,6 +15,8 @@ async function takeSteps(exercise: Locator, ...steps: string[]): Promise<void> {
   for (const step of steps) {
     await exercise.locator(`[data-step=${step}]`).click();
     await waitUntilStill(exercise.page());
+    // A reader scrolls to the next button. Otherwise, a click on the same spot counts as a double tap.
+    await exercise.dispatchEvent('wheel');
   }
 }
 
